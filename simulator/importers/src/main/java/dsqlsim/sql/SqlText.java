@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
  * @param normalized the {@linkplain SqlToken#normalized tokens}, each followed by one space
  */
 public record SqlText(String source, int from, int to, List<SqlToken> tokens, String normalized) {
-    private static final Pattern REMOVES_OFFENDERS = Pattern.compile(
-            "(?s)rollback |abort |drop (?!function |procedure |trigger |role |user )"
+    private static final Pattern REMOVES_OFFENDERS =
+            Pattern.compile("(?s)rollback |abort |drop (?!function |procedure |trigger |role |user )"
                     + "|alter (table|sequence) .* (drop (?!not null |default )|type |cache )");
 
     /** The built-in names in rules that are not keywords. Quotes do not change their meaning. */

@@ -22,7 +22,16 @@ import java.util.List;
  * @param heldBackAt for each outage that the drill may have prolonged, the time in seconds from which its own limit on sessions
  *     can have caused the downtime
  */
-@JsonPropertyOrder({"on-schedule", "longest-delay", "interrupted", "load-scale", "audit", "rto-error", "commands", "held-back-at"})
+@JsonPropertyOrder({
+    "on-schedule",
+    "longest-delay",
+    "interrupted",
+    "load-scale",
+    "audit",
+    "rto-error",
+    "commands",
+    "held-back-at"
+})
 public record DrillFacts(
         @JsonProperty(value = "on-schedule", required = true)
         boolean onSchedule,

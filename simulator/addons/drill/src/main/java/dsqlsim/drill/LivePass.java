@@ -28,7 +28,12 @@ final class LivePass {
      * @param otherErrors by description, the errors that have no cause of their own in a result
      */
     record LiveResult(
-            long endNanos, long digest, List<UsersAway> outages, DrillClock schedule, OwnWaits ownWaits, Map<String, Long> otherErrors) {}
+            long endNanos,
+            long digest,
+            List<UsersAway> outages,
+            DrillClock schedule,
+            OwnWaits ownWaits,
+            Map<String, Long> otherErrors) {}
 
     private final DrillRequest request;
     private final RealEndpoints endpoints;
@@ -89,7 +94,8 @@ final class LivePass {
                         }
                         endNanos = simulation.now();
                     });
-            return new LiveResult(endNanos, pass.digest(), trouble.trimmed(trial.away()), schedule, ownWaits, wire.otherErrors());
+            return new LiveResult(
+                    endNanos, pass.digest(), trouble.trimmed(trial.away()), schedule, ownWaits, wire.otherErrors());
         } finally {
             background.shutdown();
         }

@@ -168,7 +168,12 @@ final class MeasuredResult {
             }
             if (result.verdict() == Verdict.MISSED && ownWaitCanMiss(expectation, replayed, measurement)) {
                 result = new ExpectationResult(
-                        result.text(), result.value(), Verdict.UNKNOWN, result.line(), result.unit(), DrillReading.HELD_BACK);
+                        result.text(),
+                        result.value(),
+                        Verdict.UNKNOWN,
+                        result.line(),
+                        result.unit(),
+                        DrillReading.HELD_BACK);
             }
             boolean ofService = expectation.metric().matches("rto|availability.*")
                     && expectation.phase().equals(Expectation.WHOLE);
@@ -195,8 +200,8 @@ final class MeasuredResult {
         }
         return !expectation.metric().contains("rto")
                 || replayed.faults().stream()
-                        .map(each ->
-                                DrillReading.of(each, measurement, replayed.run().simulated(), false))
+                        .map(each -> DrillReading.of(
+                                each, measurement, replayed.run().simulated(), false))
                         .allMatch(each -> each.least() <= expectation.value());
     }
 

@@ -9,10 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsqlsim.cli.Driller.DrillException;
+import dsqlsim.diagnosis.DrillReading;
 import dsqlsim.render.ReportFormat;
 import dsqlsim.report.Judge;
 import dsqlsim.report.ResultJson;
-import dsqlsim.diagnosis.DrillReading;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.Scenario;

@@ -70,7 +70,11 @@ class EndpointMovesTest {
         sessions += pool;
         int count = 0;
         for (long at = from; at < to; at += Math.round(50 * random.nextExponential())) {
-            commit(pool == 0 ? connect(region, UNNAMED, at) : new RequestOrigin(region, first + count++ % pool, UNNAMED), at);
+            commit(
+                    pool == 0
+                            ? connect(region, UNNAMED, at)
+                            : new RequestOrigin(region, first + count++ % pool, UNNAMED),
+                    at);
         }
     }
 

@@ -112,7 +112,9 @@ class SchemaFindingsAgainstInitTest {
         try (ScratchDatabase database = ScratchDatabase.create(SharedPostgres.fastestAddress());
                 SqlBackend cleaner = database.open(Map.of())) {
             for (List<String> each : cases) {
-                assertThat(served(database, table + each.get(1))).as(each.get(1)).contains(each.get(0));
+                assertThat(served(database, table + each.get(1)))
+                        .as(each.get(1))
+                        .contains(each.get(0));
                 assertThat(imported(table + each.get(1))).as(each.get(1)).contains(each.get(0));
                 cleaner.script("drop table if exists t, u");
             }

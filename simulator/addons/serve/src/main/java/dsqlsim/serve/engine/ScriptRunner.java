@@ -56,7 +56,8 @@ final class ScriptRunner {
 
     private boolean inTransaction;
 
-    ScriptRunner(SqlBackend backend, SqlRules rules, InitFindings findings, CatalogWatch catalog, String file, String text) {
+    ScriptRunner(
+            SqlBackend backend, SqlRules rules, InitFindings findings, CatalogWatch catalog, String file, String text) {
         this.backend = backend;
         this.rules = rules;
         this.findings = findings;

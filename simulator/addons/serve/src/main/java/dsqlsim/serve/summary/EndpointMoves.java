@@ -111,11 +111,11 @@ final class EndpointMoves {
             List<ClientRequest> served, int region, String client, Set<String> localClients) {
         List<ClientRequest> all =
                 served.stream().filter(each -> each.origin.region() != region).toList();
-        boolean named =
-                all.stream().anyMatch(each -> !each.login && each.origin.client().equals(client));
+        boolean named = all.stream()
+                .anyMatch(each -> !each.login && each.origin.client().equals(client));
         return all.stream()
-                .filter(each -> each.origin.client().equals(client)
-                        || (!named && !localClients.contains(each.origin.client())))
+                .filter(each ->
+                        each.origin.client().equals(client) || (!named && !localClients.contains(each.origin.client())))
                 .toList();
     }
 

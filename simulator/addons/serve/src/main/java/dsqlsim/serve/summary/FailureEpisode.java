@@ -208,7 +208,8 @@ final class FailureEpisode {
 
     /** Returns the fewest commits that the other endpoints would have after a move. The failing endpoint may still serve a part. */
     private double expected(CommitLoad later) {
-        double unserved = lost.perNano() - CommitLoad.of(local, later.from, later.to).perNano();
+        double unserved =
+                lost.perNano() - CommitLoad.of(local, later.from, later.to).perNano();
         return pace(later) * (resident.perNano() + MOVED_SHARE * Math.max(0, unserved)) * later.nanos();
     }
 
