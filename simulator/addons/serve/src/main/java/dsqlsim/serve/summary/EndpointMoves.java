@@ -25,16 +25,16 @@ import java.util.TreeSet;
  */
 final class EndpointMoves {
     /** A request of a client. {@code login} is true for a connection request. */
-    record ClientRequest(RequestOrigin origin, long sentAt, long endedAt, boolean login) {}
+    record OriginRequest(RequestOrigin origin, long sentAt, long endedAt, boolean login) {}
 
     /** A sample of bounded size. It selects by a hash, because every n-th request could always be that of the same client. */
     private static final class HashedSample {
         private static final int KEPT_MAX = 100_000;
 
-        private final List<ClientRequest> kept = new ArrayList<>();
+        private final List<OriginRequest> kept = new ArrayList<>();
         private int halvings;
 
-        void add(ClientRequest request) {
+        void add(OriginRequest request) {
             if (selects(request)) {
                 kept.add(request);
             }
@@ -44,13 +44,13 @@ final class EndpointMoves {
             }
         }
 
-        private boolean selects(ClientRequest request) {
+        private boolean selects(OriginRequest request) {
             return Long.numberOfTrailingZeros(Randomness.key(request.sentAt, request.origin.session())) >= halvings;
         }
 
-        List<ClientRequest> inOrder() {
+        List<OriginRequest> inOrder() {
             return kept.stream()
-                    .sorted(Comparator.comparingLong(ClientRequest::sentAt))
+                    .sorted(Comparator.comparingLong(OriginRequest::sentAt))
                     .toList();
         }
     }
@@ -59,35 +59,35 @@ final class EndpointMoves {
     private final HashedSample failures = new HashedSample();
 
     /** Adds an acknowledged commit or an accepted login. */
-    void succeeded(ClientRequest request) {
+    void succeeded(OriginRequest request) {
         successes.add(request);
     }
 
-    void failed(ClientRequest request) {
+    void failed(OriginRequest request) {
         failures.add(request);
     }
 
     /** Returns the periods for one endpoint. A period that lasts until the end has the upper bound {@link Long#MAX_VALUE}. */
     RangeSet<Long> unproven(int region, NavigableSet<Long> faultNanos) {
         RangeSet<Long> periods = TreeRangeSet.create();
-        List<ClientRequest> served = successes.inOrder();
-        List<ClientRequest> local =
+        List<OriginRequest> served = successes.inOrder();
+        List<OriginRequest> local =
                 served.stream().filter(each -> each.origin.region() == region).toList();
         Set<String> localClients =
                 local.stream().map(each -> each.origin.client()).collect(toCollection(TreeSet::new));
         NavigableSet<Long> commits = local.stream()
                 .filter(each -> !each.login)
-                .map(ClientRequest::sentAt)
+                .map(OriginRequest::sentAt)
                 .collect(toCollection(TreeSet::new));
         failures.inOrder().stream()
                 .filter(each -> each.origin.region() == region && faultNanos.floor(each.endedAt) != null)
                 .collect(groupingBy(each -> each.origin.client(), TreeMap::new, toList()))
                 .forEach((client, failed) -> {
-                    List<ClientRequest> own = local.stream()
+                    List<OriginRequest> own = local.stream()
                             .filter(each -> each.origin.client().equals(client))
                             .toList();
-                    List<ClientRequest> elsewhere = elsewhere(served, region, client, localClients);
-                    for (List<ClientRequest> episode : episodes(failed, commits, faultNanos)) {
+                    List<OriginRequest> elsewhere = elsewhere(served, region, client, localClients);
+                    for (List<OriginRequest> episode : episodes(failed, commits, faultNanos)) {
                         long from = episode.get(0).sentAt;
                         long faultAt = faultNanos.floor(episode.get(0).endedAt);
                         long returnedAt = Objects.requireNonNullElse(
@@ -107,9 +107,9 @@ final class EndpointMoves {
      * Returns the successes at other endpoints that can be those of a client. If its name does not commit there, it may have a name for
      * each endpoint.
      */
-    private static List<ClientRequest> elsewhere(
-            List<ClientRequest> served, int region, String client, Set<String> localClients) {
-        List<ClientRequest> all =
+    private static List<OriginRequest> elsewhere(
+            List<OriginRequest> served, int region, String client, Set<String> localClients) {
+        List<OriginRequest> all =
                 served.stream().filter(each -> each.origin.region() != region).toList();
         boolean named = all.stream()
                 .anyMatch(each -> !each.login && each.origin.client().equals(client));
@@ -120,11 +120,11 @@ final class EndpointMoves {
     }
 
     /** Divides a client's failures. A new episode needs both a further fault and a commit at the endpoint since the last failure. */
-    private static List<List<ClientRequest>> episodes(
-            List<ClientRequest> failed, NavigableSet<Long> commits, NavigableSet<Long> faultNanos) {
-        List<List<ClientRequest>> episodes = new ArrayList<>();
-        ClientRequest previous = null;
-        for (ClientRequest each : failed) {
+    private static List<List<OriginRequest>> episodes(
+            List<OriginRequest> failed, NavigableSet<Long> commits, NavigableSet<Long> faultNanos) {
+        List<List<OriginRequest>> episodes = new ArrayList<>();
+        OriginRequest previous = null;
+        for (OriginRequest each : failed) {
             if (previous == null
                     || (faultNanos.floor(each.endedAt) > previous.sentAt
                             && !commits.subSet(previous.sentAt, each.sentAt).isEmpty())) {

@@ -3,7 +3,7 @@ package dsqlsim.serve.summary;
 import static dsqlsim.serve.summary.EndpointRequests.STALL_NANOS;
 import static java.util.stream.Collectors.toCollection;
 
-import dsqlsim.serve.summary.EndpointMoves.ClientRequest;
+import dsqlsim.serve.summary.EndpointMoves.OriginRequest;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -25,8 +25,8 @@ final class FailureEpisode {
     private static final int QUIET_PAUSES = 3;
 
     /** The commits that were sent in a period. */
-    private record CommitLoad(List<ClientRequest> commits, long from, long to) {
-        static CommitLoad of(List<ClientRequest> successes, long from, long to) {
+    private record CommitLoad(List<OriginRequest> commits, long from, long to) {
+        static CommitLoad of(List<OriginRequest> successes, long from, long to) {
             return new CommitLoad(
                     successes.stream()
                             .filter(each -> !each.login() && each.sentAt() >= from && each.sentAt() < to)
@@ -36,8 +36,8 @@ final class FailureEpisode {
         }
 
         /** Returns the load before a fault. It starts at the first commit, because the client may have started late. */
-        static CommitLoad before(List<ClientRequest> successes, long faultAt) {
-            List<ClientRequest> earlier = of(successes, 0, faultAt).commits;
+        static CommitLoad before(List<OriginRequest> successes, long faultAt) {
+            List<OriginRequest> earlier = of(successes, 0, faultAt).commits;
             long first = earlier.isEmpty() ? 0 : earlier.get(0).sentAt();
             return of(earlier, Math.max(first, faultAt - BASELINE_NANOS), faultAt);
         }
@@ -60,7 +60,7 @@ final class FailureEpisode {
         Set<Integer> steadySessions() {
             Set<Integer> early = new TreeSet<>();
             Set<Integer> steady = new TreeSet<>();
-            for (ClientRequest each : commits) {
+            for (OriginRequest each : commits) {
                 if (each.sentAt() - from < to - each.sentAt()) {
                     early.add(each.origin().session());
                 } else if (early.contains(each.origin().session())) {
@@ -71,9 +71,9 @@ final class FailureEpisode {
         }
     }
 
-    private final List<ClientRequest> failures;
-    private final List<ClientRequest> local;
-    private final List<ClientRequest> elsewhere;
+    private final List<OriginRequest> failures;
+    private final List<OriginRequest> local;
+    private final List<OriginRequest> elsewhere;
     private final long faultAt;
     private final long firstFailureAt;
     private final long lastFailureAt;
@@ -85,7 +85,7 @@ final class FailureEpisode {
 
     /** {@code local} has the client's successes at the failing endpoint, and {@code elsewhere} those that can be its own at others. */
     FailureEpisode(
-            List<ClientRequest> failures, List<ClientRequest> local, List<ClientRequest> elsewhere, long faultAt) {
+            List<OriginRequest> failures, List<OriginRequest> local, List<OriginRequest> elsewhere, long faultAt) {
         this.failures = failures;
         this.local = local;
         this.elsewhere = elsewhere;
@@ -98,7 +98,7 @@ final class FailureEpisode {
 
     /** Returns the time from which the client is known to be served, which is at the latest the return of its endpoint. */
     long resumedAt(long returnedAt) {
-        List<ClientRequest> candidates = CommitLoad.of(elsewhere, firstFailureAt, returnedAt).commits;
+        List<OriginRequest> candidates = CommitLoad.of(elsewhere, firstFailureAt, returnedAt).commits;
         long end = candidates.isEmpty()
                 ? lastFailureAt
                 : candidates.get(candidates.size() - 1).sentAt() + 1;
@@ -128,14 +128,14 @@ final class FailureEpisode {
     /** Returns true for a health check or a standby pool: it logged in before the fault, and still asks for nothing else. */
     private boolean onlyProbes() {
         return local.stream().anyMatch(each -> each.sentAt() < faultAt)
-                && failures.stream().allMatch(ClientRequest::login);
+                && failures.stream().allMatch(OriginRequest::login);
     }
 
     /** Returns true if a login elsewhere follows each failure, as with a URL that lists several hosts. */
     private boolean triesAnotherEndpoint() {
         NavigableSet<Long> logins = elsewhere.stream()
-                .filter(ClientRequest::login)
-                .map(ClientRequest::sentAt)
+                .filter(OriginRequest::login)
+                .map(OriginRequest::sentAt)
                 .collect(toCollection(TreeSet::new));
         return failures.stream()
                 .allMatch(each -> !logins.subSet(each.sentAt(), each.endedAt() + STALL_NANOS)
@@ -146,7 +146,7 @@ final class FailureEpisode {
     private boolean hasStopped(long atNanos) {
         long longestPause = 0;
         long idleSince = firstFailureAt;
-        for (ClientRequest each : failures) {
+        for (OriginRequest each : failures) {
             longestPause = Math.max(longestPause, each.sentAt() - idleSince);
             idleSince = Math.max(idleSince, each.endedAt());
         }
@@ -157,7 +157,7 @@ final class FailureEpisode {
      * Returns the time at which the other endpoints had gained a busy connection for each lost one. Beside other clients the numbers must
      * be equal, because a pool also grows when commits become slower.
      */
-    private long byConnections(List<ClientRequest> candidates, CommitLoad later) {
+    private long byConnections(List<OriginRequest> candidates, CommitLoad later) {
         int lostSessions = lost.steadySessions().size();
         int needed = lostSessions + resident.steadySessions().size();
         Set<Integer> steady = later.steadySessions();
@@ -173,7 +173,7 @@ final class FailureEpisode {
     }
 
     /** Returns the time from which the other endpoints committed the lost load in addition to their own. */
-    private long byRate(List<ClientRequest> candidates, CommitLoad later) {
+    private long byRate(List<OriginRequest> candidates, CommitLoad later) {
         double pace = pace(later);
         double ownPerNano = resident.perNano() * Math.max(1, pace);
         double own = ownPerNano * later.nanos();

@@ -9,7 +9,7 @@ import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeMultiset;
 import com.google.common.collect.TreeRangeSet;
 import dsqlsim.measure.RequestLog;
-import dsqlsim.serve.summary.EndpointMoves.ClientRequest;
+import dsqlsim.serve.summary.EndpointMoves.OriginRequest;
 import dsqlsim.serve.summary.EndpointRequests.TimedRequest;
 import dsqlsim.txn.Outcome;
 import java.util.ArrayList;
@@ -56,12 +56,12 @@ public final class ServiceGaps {
     private void unserved(RequestOrigin origin, boolean write, TimedRequest request) {
         series(write).get(origin.region()).add(request);
         activity.failed(origin.region(), request.endedAt());
-        moves.failed(new ClientRequest(origin, request.sentAt(), request.endedAt(), request.login()));
+        moves.failed(new OriginRequest(origin, request.sentAt(), request.endedAt(), request.login()));
     }
 
     /** A connection request was accepted. */
     public void loggedIn(RequestOrigin origin, long sentAt) {
-        moves.succeeded(new ClientRequest(origin, sentAt, clock.getAsLong(), true));
+        moves.succeeded(new OriginRequest(origin, sentAt, clock.getAsLong(), true));
     }
 
     /** A connection request failed, or its client stopped waiting for it. */
@@ -94,7 +94,7 @@ public final class ServiceGaps {
     /** A COMMIT was acknowledged. */
     public void succeeded(RequestOrigin origin, boolean write, long sentAt, long now) {
         int region = origin.region();
-        moves.succeeded(new ClientRequest(origin, sentAt, now, false));
+        moves.succeeded(new OriginRequest(origin, sentAt, now, false));
         activity.committed(region, now, write ? now - sentAt : 0);
         TimedRequest commit = new TimedRequest(sentAt, now, true);
         transactions.get(region).add(write ? new TimedRequest(now, now, true) : commit);
