@@ -116,7 +116,7 @@ class CauseReplayTest {
                 "take-out-names-a-health-check",
                 "unawaited-dns-cache",
                 "unawaited-scale-up",
-                "limitations/unseen-timer"
+                "corrected/unseen-timer"
             })
     void noWrongCauseSurvives(String name) throws InvalidScenario {
         CauseOracle oracle = CauseOracle.of(StoredSystem.read(name).system()).orElseThrow();

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.answers.CauseOracle.Grade;
 import dsqlsim.answers.LoggedRun.LoggedRequest;
 import dsqlsim.cli.CommandAnswer;
+import dsqlsim.report.OutageEvidence.DecidingWait;
+import dsqlsim.report.Outages;
 import dsqlsim.report.PassStatus;
+import dsqlsim.vocabulary.RecoveryPhase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,6 +173,50 @@ class CorrectedInputsTest {
         CauseOracle oracle = CauseOracle.of(text(name)).orElseThrow();
         assertThat(oracle.inferred().phase().equals("fault")).isEqualTo(!name.contains("isolated"));
         assertThat(oracle.grade(oracle.inferred())).isEqualTo(Grade.RIGHT);
+    }
+
+    /** The grader changes only times, so it does not score a factor. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            requests-outlast-a-drain       | slow    | faults.0.slow.factor
+            drain-beside-a-dead-connection | suspect | health.sustain
+            repair-between-retransmissions | fault   |
+            planned-update-before-a-lookup | dns     | aurora.planned-dns-update
+            update-before-a-java-lookup    | dns     | aurora.dns-update
+            crash-during-a-restart         | fault   |
+            """)
+    void furtherReplaysFindTheCause(String name, String phase, String setting) throws Exception {
+        CauseOracle oracle = CauseOracle.of(text(name)).orElseThrow();
+        DecidingWait cause = oracle.tested();
+
+        assertThat(cause.phase()).isEqualTo(phase);
+        assertThat(cause.setting()).isEqualTo(setting);
+        assertThat(oracle.grade(cause)).isNotIn(Grade.WRONG, Grade.WITHHELD);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"writes-behind-reads", "cause-of-a-lasting-miss"})
+    void theObjectiveDoesNotChangeTheCauseOfASlowServer(String name) throws Exception {
+        new ObjectiveOnlyJudgesRowTest().checkStored("corrected/" + name);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {40, 70, 120, 263, 600})
+    void aSlowServerIsSaturatedWheneverTheRunEnds(int seconds) throws Exception {
+        LoggedRun run = new LoggedRun(text("cause-of-a-lasting-miss"), "duration=" + seconds + "s");
+
+        assertThat(Outages.longest(run.result.faults()).map(Outages::phase)).contains(RecoveryPhase.SATURATION);
+    }
+
+    @Test
+    void aMonitoredConnectionWaitsForTheLimitOfItsDriver() throws Exception {
+        new RecordedFactsTest().checkStored("corrected/unseen-timer");
+        LoggedRun run = new LoggedRun(text("unseen-timer"), "faults=[{at: 20s, zone-outage: us-east-1a}]");
+
+        assertThat(run.result.faults().get(0).rto())
+                .filteredOn(each -> each.operation().equals("connect") && each.region().equals("us-east-1"))
+                .extracting(each -> Outages.evidence(each).waitedFor().setting())
+                .containsExactly("aurora.driver-detect");
     }
 
     @ParameterizedTest

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Limitations are strict expected failures. Each {@link UnresolvedInput} must keep its symptom, and be listed in the manual. */
 class UnresolvedInputsTest {
     /** A stored system with two draws. */
-    private static final String STORED = "limitations/unseen-timer";
+    private static final String STORED = "limitations/change-near-the-tolerance";
 
     /** A normal build runs the inputs that need only plain runs. */
     static Stream<UnresolvedInput> inputs() throws IOException {
@@ -63,7 +63,7 @@ class UnresolvedInputsTest {
         String symptom = String.join(" ", check.symptoms());
         StoredSystem edited = StoredSystem.parse(stored.text().replace("duration: 120s", "duration: 121s"));
 
-        assertThat(failing(symptom, 2).checkAll(List.of(stored.system()))).containsExactly("unseen-timer");
+        assertThat(failing(symptom, 2).checkAll(List.of(stored.system()))).containsExactly("change-near-the-tolerance");
         assertThatThrownBy(() -> failing("another failure", 2).checkAll(List.of(stored.system())))
                 .hasMessageContaining("another failure");
         assertThatThrownBy(() -> failing(symptom, 1).checkAll(List.of(stored.system())))

@@ -59,6 +59,8 @@ public final class Connection {
     public long deadAfterNanos;
     /** The result of {@link #silenceLimit}, which includes the network's timeout; 0 until a server has asked for it. */
     public long appliedDeadAfterNanos;
+    /** True if a driver's or proxy's own monitoring set {@link #appliedDeadAfterNanos}. */
+    public boolean monitored;
     /** The regions to whose endpoints the client moves by itself if this one fails. */
     public List<String> failoverRegions = List.of();
 
@@ -111,7 +113,15 @@ public final class Connection {
 
     /** Records and returns the time that the client waits for a silent server, given the time that applies without a setting. */
     public long silenceLimit(long usualNanos) {
+        monitored = false;
         appliedDeadAfterNanos = deadAfterNanos == 0 ? usualNanos : deadAfterNanos;
+        return appliedDeadAfterNanos;
+    }
+
+    /** Does the same for a server that is monitored. Only a shorter stated limit ends the wait before the monitor does. */
+    public long monitoredSilenceLimit(long detectNanos) {
+        monitored = deadAfterNanos == 0 || deadAfterNanos > detectNanos;
+        appliedDeadAfterNanos = monitored ? detectNanos : deadAfterNanos;
         return appliedDeadAfterNanos;
     }
 

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /**
@@ -51,6 +52,7 @@ public final class FaultTraits {
             row(Crash.class, BREAKS_CONNECTIONS, STOPS_NODES, ALLOWS_SPARSE_HEARTBEATS, TRUSTED_AT_SMALLER_LOAD),
             row(Pause.class, BREAKS_CONNECTIONS, STOPS_NODES, FITS_EVERY_COPY, TRUSTED_AT_SMALLER_LOAD),
             row(Slow.class, DEGRADES_NODES, INJECTS_SLOWNESS, NEEDS_SPARE_CONNECTIONS, HINDERS_CONNECTING)
+                    .slowsBy(Slow::factor)
                     .when(slow -> slow.factor() <= MILD_FACTOR, MILD)
                     .when(
                             slow -> slow.factor() <= AGREEING_SLOWDOWN,
@@ -163,6 +165,11 @@ public final class FaultTraits {
         return rowOf(action).map(row -> row.decisionNanosOf(action)).orElse(0L);
     }
 
+    /** Returns the factor by which an action multiplies all service times of its targets; 1 for other actions. */
+    public static double slowdown(Action action) {
+        return rowOf(action).map(row -> row.slowdownOf(action)).orElse(1.0);
+    }
+
     /** Returns the targets whose links to everything else an action cuts or impairs. */
     public static List<Target> isolated(Action action) {
         return rowOf(action).map(row -> row.isolatedBy(action)).orElse(List.of());
@@ -205,6 +212,7 @@ public final class FaultTraits {
         private Function<A, Impairment> impairment = action -> null;
         private Function<A, List<Target>> isolated = action -> List.of();
         private ToLongFunction<A> decisionNanos = action -> 0;
+        private ToDoubleFunction<A> slowdown = action -> 1;
 
         private TraitRow(Class<A> type) {
             this.type = type;
@@ -240,6 +248,11 @@ public final class FaultTraits {
             return when(action -> true, ORDER);
         }
 
+        private TraitRow<A> slowsBy(ToDoubleFunction<A> factor) {
+            slowdown = factor;
+            return this;
+        }
+
         private boolean has(Action action, FaultTrait trait) {
             return rules.stream()
                     .anyMatch(rule -> rule.traits.contains(trait) && rule.condition.test(type.cast(action)));
@@ -251,6 +264,10 @@ public final class FaultTraits {
 
         private List<Target> isolatedBy(Action action) {
             return isolated.apply(type.cast(action));
+        }
+
+        private double slowdownOf(Action action) {
+            return slowdown.applyAsDouble(type.cast(action));
         }
 
         private long decisionNanosOf(Action action) {

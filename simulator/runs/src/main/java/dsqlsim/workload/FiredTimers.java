@@ -16,6 +16,9 @@ public final class FiredTimers {
     public static final String CONNECT_TIMEOUT = "connections.connect-timeout";
     public static final String VALIDATION = "connections.validation-timeout";
 
+    /** The limit of a driver or proxy that monitors its server. It is a model parameter, and no key of the workload. */
+    public static final String DRIVER_DETECT = "aurora.driver-detect";
+
     private static final long TICK_NANOS = 100_000_000L;
 
     /** By setting, one bit for each tick in which it fired. This needs no limit on the number of entries. */

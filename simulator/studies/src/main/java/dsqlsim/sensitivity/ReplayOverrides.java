@@ -2,20 +2,19 @@ package dsqlsim.sensitivity;
 
 import dsqlsim.evidence.InputLines;
 import dsqlsim.fault.Fault;
-import dsqlsim.ledger.Ledger;
 import dsqlsim.render.narrative.WorstOutage;
 import dsqlsim.report.FaultResult.RecoveryTime;
-import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.OutageEvidence.DecidingWait;
+import dsqlsim.report.OutageSpan;
 import dsqlsim.report.Outages;
-import dsqlsim.report.ParameterWait;
 import dsqlsim.run.conclude.Variation;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.text.Durations;
 import dsqlsim.vocabulary.RecoveryPhase;
-import dsqlsim.workload.FiredTimers;
 import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.yaml.Quantity;
+import dsqlsim.yaml.YamlScalar;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Lists the waits that could explain an outage, and writes the overrides with which a replay changes each.
+ * Writes the overrides with which a replay changes a wait of an outage.
  *
  * @param open true if the outage lasted to the end of its run
  * @param seconds the length of the outage, or its length so far
@@ -33,8 +32,11 @@ import java.util.regex.Pattern;
 record ReplayOverrides(Scenario scenario, WorstOutage outage, boolean open, double seconds) {
     private static final Pattern TIME = Pattern.compile("(\\d+(?:\\.\\d+)?) ?([a-z]+)");
     private static final Pattern COUNT = Pattern.compile("(\\d{1,9})(|/s)");
-    private static final double SHORTER = 0.5;
+    static final double SHORTER = 0.5;
     static final double LONGER = 1.5;
+
+    /** A replay multiplies the length of a fault by at most this factor. */
+    private static final double LONGEST_FAULT_FACTOR = 2.5;
 
     /** For an open outage, a wait is cut to this share of the outage so far. The replay can then show its end. */
     private static final double OPEN_SHARE = 0.25;
@@ -43,72 +45,35 @@ record ReplayOverrides(Scenario scenario, WorstOutage outage, boolean open, doub
     private static final int CAPACITY_FACTOR = 4;
 
     /** The key of a workload's other endpoints. */
-    private static final String FAILOVER = ".routing.failover";
+    static final String FAILOVER = ".routing.failover";
 
-    /** Returns the wait for a repair as one for another endpoint, if the clients of the outage lack one. */
-    Optional<DecidingWait> missingFailover(DecidingWait wait) {
-        if (!RecoveryPhase.FAULT.is(wait.phase())
-                || !Outages.evidence(outage.time()).remedies().contains(OutageEvidence.FAILOVER_ROUTING)) {
-            return Optional.empty();
-        }
-        return scenario.workloads().stream()
-                .filter(each -> isAffected(each) && each.routing().failover().isEmpty())
-                .findFirst()
-                .map(each ->
-                        new DecidingWait(wait.phase(), wait.condition(), "workload." + each.name() + FAILOVER, "[]"));
+    /** The key of the factor by which a fault slows its servers. */
+    static final String SLOWDOWN = ".slow.factor";
+
+    static ReplayOverrides of(Scenario scenario, WorstOutage outage) {
+        RecoveryTime time = outage.time();
+        return new ReplayOverrides(
+                scenario, outage, Outages.isOpen(time), time.seconds() == null ? time.downtime().total() : time.seconds());
+    }
+
+    /** Returns the time at which the fault's last outage ended, or the end of the run if it is open. */
+    double endSeconds() {
+        return Outages.spans(outage.time()).stream().map(OutageSpan::to).reduce(0.0, Math::max);
     }
 
     static boolean isRerouting(DecidingWait wait) {
         return wait.setting() != null && wait.setting().endsWith(FAILOVER);
     }
 
-    private boolean isAffected(WorkloadSpec workload) {
+    boolean isAffected(WorkloadSpec workload) {
         RecoveryTime time = outage.time();
         return time.workload() == null
                 ? workload.region().equals(time.region())
                 : workload.name().equals(time.workload());
     }
 
-    /** Returns the repair, the time limits of the clients, and the other waits of the outage. */
-    List<DecidingWait> alternatives() {
-        RecoveryTime time = outage.time();
-        List<DecidingWait> waits = new ArrayList<>();
-        waits.add(new DecidingWait(RecoveryPhase.FAULT.id(), null, null, null));
-        for (WorkloadSpec each : scenario.workloads()) {
-            if (isAffected(each)) {
-                Map<String, Long> limits = new LinkedHashMap<>();
-                limits.put(FiredTimers.TIMEOUT, each.timeoutNanos());
-                limits.put(FiredTimers.DEADLINE, each.deadlineNanos());
-                limits.put(FiredTimers.CONNECT_TIMEOUT, each.connections().connectTimeoutNanos());
-                limits.put(FiredTimers.DEAD_AFTER, each.connections().policy().deadAfterNanos());
-                limits.put(FiredTimers.VALIDATION, each.connections().policy().validationNanos());
-                limits.values().removeIf(nanos -> nanos <= 0 || SHORTER * nanos / 1e9 > seconds);
-                limits.forEach((key, nanos) -> waits.add(new DecidingWait(
-                        RecoveryPhase.RETRY.id(), null, "workload." + each.name() + "." + key, Durations.format((double)
-                                nanos))));
-                if (each.hosted() && each.application().standby() != null) {
-                    waits.add(parameter(RecoveryPhase.TRAFFIC_SWITCH.id(), "application.keep-alive"));
-                }
-            }
-        }
-        waits.add(parameter(RecoveryPhase.DEAD_CONNECTION.id(), "network.connection-timeout"));
-        for (ParameterWait each : Outages.evidence(time).waits()) {
-            if (each.seconds() > CauseReplay.EFFECT_SHARE * seconds
-                    && each.setting() != null
-                    && Ledger.find(each.setting()).isPresent()) {
-                waits.add(parameter(each.phase(), each.setting()));
-            }
-        }
-        waits.removeIf(each -> RecoveryPhase.UNEXPLAINED.is(each.phase()));
-        return waits.stream().distinct().toList();
-    }
-
-    private DecidingWait parameter(String phase, String id) {
-        return new DecidingWait(phase, null, id, scenario.settings().text(id));
-    }
-
     /** Returns the overrides that shorten or lengthen a wait; none if no value is known to do that. */
-    Map<String, String> overrides(DecidingWait wait, boolean longer) {
+    Map<String, String> values(DecidingWait wait, boolean longer) {
         Map<String, String> values = new LinkedHashMap<>();
         double factor = longer ? LONGER : SHORTER;
         if (isRerouting(wait)) {
@@ -134,7 +99,9 @@ record ReplayOverrides(Scenario scenario, WorstOutage outage, boolean open, doub
                             .anyMatch(cause -> cause.id().equals(each.id()) && cause.healed() != null))
                     .forEach(each -> values.put(
                             settable("faults." + each.id() + ".for"),
-                            Durations.format(Math.rint(factor * each.forNanos()))));
+                            Durations.format(Math.rint(longer ? delayedRepairNanos(each) : factor * each.forNanos()))));
+        } else if (wait.setting() != null && wait.setting().endsWith(SLOWDOWN)) {
+            values.put(wait.setting(), slowdown(factor * Quantity.factor(wait.value()).orElseThrow()));
         } else if (wait.setting() != null) {
             String value = InputLines.realValue(scenario, wait.setting(), wait.value());
             double longest = longestNanos(value);
@@ -156,6 +123,23 @@ record ReplayOverrides(Scenario scenario, WorstOutage outage, boolean open, doub
         return values;
     }
 
+    /**
+     * Returns a length with which a fault outlasts the outage. Clients retransmit at growing intervals, so a repair that is only a little
+     * later can fall into the same interval. A fault that repeats must end before its next start, and therefore grows less.
+     */
+    private double delayedRepairNanos(Fault fault) {
+        boolean repeats = outage.causes().stream()
+                .anyMatch(each -> each.id().equals(fault.id()) && each.windows().size() > 1);
+        double outlasting = 1e9 * Math.ceil(endSeconds() + CauseReplay.EFFECT_SHARE * seconds - fault.atNanos() / 1e9);
+        return Math.max(
+                LONGER * fault.forNanos(), repeats ? 0 : Math.min(outlasting, LONGEST_FAULT_FACTOR * fault.forNanos()));
+    }
+
+    /** Returns a factor as a scenario states it. */
+    static String slowdown(double factor) {
+        return "x" + YamlScalar.number(factor);
+    }
+
     /** Returns a value that ends a wait sooner, for a setting whose present value is no time. */
     private Optional<String> relieved(String setting, String value) {
         if (value.equals("never")) {
@@ -170,7 +154,7 @@ record ReplayOverrides(Scenario scenario, WorstOutage outage, boolean open, doub
     }
 
     /** Returns a path as {@code --set} takes it. A fault or workload whose name is a default has only its index in the file. */
-    private String settable(String path) {
+    String settable(String path) {
         String[] parts = path.split("[.]", 3);
         boolean fault = parts[0].equals("faults");
         if (!(fault || parts[0].equals("workload"))

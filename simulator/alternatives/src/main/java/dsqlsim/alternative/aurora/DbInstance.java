@@ -588,7 +588,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
     @Override
     protected long silence(Connection connection) {
         return aurora.monitorsHosts
-                ? Math.min(aurora.driverDetect, connection.silenceLimit(aurora.driverDetect))
+                ? connection.monitoredSilenceLimit(aurora.driverDetect)
                 : super.silence(connection);
     }
 

@@ -13,7 +13,6 @@ import static dsqlsim.vocabulary.RecoveryPhase.ELECT;
 import static dsqlsim.vocabulary.RecoveryPhase.EVICT;
 import static dsqlsim.vocabulary.RecoveryPhase.FAULT;
 import static dsqlsim.vocabulary.RecoveryPhase.IDLE;
-import static dsqlsim.vocabulary.RecoveryPhase.MISSING_TABLE;
 import static dsqlsim.vocabulary.RecoveryPhase.READMIT;
 import static dsqlsim.vocabulary.RecoveryPhase.READ_ONLY_CONNECTION;
 import static dsqlsim.vocabulary.RecoveryPhase.REBUILD;
@@ -25,7 +24,6 @@ import static dsqlsim.vocabulary.RecoveryPhase.SATURATION;
 import static dsqlsim.vocabulary.RecoveryPhase.SCALE;
 import static dsqlsim.vocabulary.RecoveryPhase.SCHEMA_CHANGE;
 import static dsqlsim.vocabulary.RecoveryPhase.UNEXPLAINED;
-import static dsqlsim.vocabulary.RecoveryPhase.WRONG_DATA;
 
 import dsqlsim.collect.TimedList;
 import dsqlsim.measure.counts.MaintenancePhases;
@@ -35,11 +33,8 @@ import dsqlsim.measure.counts.Period;
 import dsqlsim.measure.outage.WaitEvidence;
 import dsqlsim.measure.outage.WaitEvidence.WaitSlice;
 import dsqlsim.measure.outage.WaitLog.WaitState;
-import dsqlsim.measure.outage.WaitRecorder;
 import dsqlsim.measure.plan.BlockerLog.BlockedPeriod;
 import dsqlsim.measure.plan.ScenarioTraits;
-import dsqlsim.report.OutageEvidence;
-import dsqlsim.vocabulary.ConnectionLimit;
 import dsqlsim.vocabulary.EventSubjects;
 import dsqlsim.vocabulary.EventTypes;
 import dsqlsim.vocabulary.RecoveryPhase;
@@ -55,9 +50,9 @@ final class RecoveryParts {
     /** The end of a fault explains a wait if the step after it took at most this fraction of the time. */
     private static final int FAULT_BLAME_RATIO = 4;
     /** A shorter phase belongs to the next one, or at the end to the one before. */
-    private static final long BRIEF_NANOS = 1_000_000L;
+    static final long BRIEF_NANOS = 1_000_000L;
 
-    private static final long SOON_NANOS = 1_000_000_000L;
+    static final long SOON_NANOS = 1_000_000_000L;
     private static final long SLICE_NANOS = 250_000_000L;
     /** The most slices of a period that is named by its evidence, and of a search for a change of the evidence. */
     private static final int NAMED_SLICES = 20;
@@ -540,10 +535,12 @@ final class RecoveryParts {
             return;
         }
         long answered = stage == Stage.RECOVERED ? waits.firstSuccess(start, until) : start;
-        for (WaitSlice slice : waits.slices(start, until, NAMED_SLICES, SLICE_NANOS)) {
+        List<WaitSlice> slices = waits.slices(start, until, NAMED_SLICES, SLICE_NANOS);
+        SlicePhases names = new SlicePhases(all, waits, traits, stranded, open, explained, stage == Stage.RECOVERED);
+        for (WaitSlice slice : slices) {
             if (slice.state() != null) {
-                String subject = subject(slice);
-                RecoveryPhase name = name(slice, stage, subject, slice.from() - start);
+                String subject = names.queue(slice, slices);
+                RecoveryPhase name = names.name(slice, subject, latest, DNS.isIn(parts), slice.from() - start);
                 if (name == CATCH_UP && answered > slice.from()) {
                     // No backlog is worked off before the first success.
                     boolean ofClients = latest == RETRY || latest == REROUTE || latest == DEAD_CONNECTION;
@@ -554,88 +551,7 @@ final class RecoveryParts {
             }
         }
         boolean continues = reached > start && (stage == Stage.IMPAIRED || until - reached < SOON_NANOS);
-        part(continues ? latest : stage == Stage.RECOVERED ? IDLE : impaired(start), until);
-    }
-
-    /** The queue that the requests of a slice were in; null if they were in none. */
-    private String subject(WaitSlice slice) {
-        if (stranded && !slice.moving()) {
-            return null;
-        }
-        boolean pool = slice.state() == WaitState.POOL && slice.moving();
-        return slice.queue() != null ? slice.queue() : pool ? OutageEvidence.POOL : null;
-    }
-
-    private RecoveryPhase name(WaitSlice slice, Stage stage, String queue, long sinceNanos) {
-        boolean recovered = stage == Stage.RECOVERED;
-        return switch (slice.state()) {
-            case CONFLICT -> CONTENTION;
-            case SCHEMA_CHANGE -> SCHEMA_CHANGE;
-            case READ_ONLY -> READ_ONLY_CONNECTION;
-            case BROKEN -> RecoveryPhase.BROKEN_CONNECTION;
-            case MISSING_TABLE -> MISSING_TABLE;
-            case WRONG_DATA -> WRONG_DATA;
-            case STALE -> (open ? recovered : explained) ? DEAD_CONNECTION : impaired(slice.from());
-            case STALE_RETRIED -> (open ? recovered : explained) ? RETRY : impaired(slice.from());
-            case POOL, SLOW, FAILED, UNANSWERED, RETRIED -> {
-                if (WaitRecorder.LOCKS.equals(queue)) {
-                    yield CONTENTION;
-                }
-                if (EventSubjects.NEW_CONNECTIONS.equals(queue)) {
-                    yield RecoveryPhase.CONNECTION_STORM;
-                }
-                if (EventSubjects.GROWING_INSTANCE.equals(queue)) {
-                    yield SCALE;
-                }
-                boolean waiting = slice.state() == WaitState.POOL || slice.state() == WaitState.SLOW;
-                // A pool whose new connections are refused is not too small.
-                boolean starved = !recovered
-                        && OutageEvidence.POOL.equals(queue)
-                        && "connection-failure".equals(all.lastingKind(slice.from()));
-                if (queue != null && !starved) {
-                    boolean drains = recovered
-                            && !open
-                            && waiting
-                            && ConnectionLimit.ofSubject(queue).isEmpty();
-                    yield drains ? CATCH_UP : SATURATION;
-                }
-                if (!recovered) {
-                    RecoveryPhase impaired = impaired(slice.from());
-                    boolean answered = slice.state() == WaitState.SLOW && (slice.moving() || isBetweenAnswers(slice));
-                    yield answered && impaired == FAULT ? RecoveryPhase.SLOW : impaired;
-                }
-                boolean connecting = (slice.state() == WaitState.POOL || (open && slice.state() == WaitState.RETRIED))
-                        && !slice.moving();
-                // DNS has changed, and no cached answer has expired since. The attempts began earlier, and hang.
-                boolean hangs = latest == DNS && !open && sinceNanos >= RULES.lastingNanos();
-                if (connecting && (hangs || (latest == RecoveryPhase.CONNECT && DNS.isIn(parts)))) {
-                    yield RecoveryPhase.CONNECT;
-                }
-                if ((slice.state() == WaitState.FAILED || connecting) && latest == DNS) {
-                    yield DNS; // The name has changed, but clients still have the old answer.
-                }
-                if (connecting && traits.clients().stream().anyMatch(ScenarioTraits.ClientTraits::failsOver)) {
-                    yield RecoveryPhase.CONNECT; // No connection is in use, so no backlog is being served.
-                }
-                if (slice.state() == WaitState.RETRIED || slice.state() == WaitState.UNANSWERED) {
-                    yield slice.state() == WaitState.RETRIED ? RETRY : DEAD_CONNECTION;
-                }
-                yield waiting || sinceNanos < RULES.lastingNanos() ? CATCH_UP : UNEXPLAINED;
-            }
-        };
-    }
-
-    /** At a low load, most slices have no answer. Late answers before and after a slice show that its requests did not wait for a repair. */
-    private boolean isBetweenAnswers(WaitSlice slice) {
-        Period same = all.unchangedAround(slice.from());
-        return waits.hasSuccess(same.from() + SOON_NANOS, slice.from())
-                && waits.hasSuccess(slice.to(), Math.min(same.to() - SOON_NANOS, slice.to() + RULES.lastingNanos()));
-    }
-
-    /** The name of a time at which the database did not serve, and no step was under way. */
-    private RecoveryPhase impaired(long time) {
-        String kind = all.lastingKind(time + BRIEF_NANOS);
-        return kind == null ? UNEXPLAINED : kind.equals("dns") ? DNS_FAILURE : FAULT;
+        part(continues ? latest : stage == Stage.RECOVERED ? IDLE : names.impaired(start), until);
     }
 
     private void note(RecoveryPhase name, String queue, long nanos) {

@@ -151,7 +151,7 @@ record WaitSettings(
     private String retryTimer() {
         String backoff = workload.retry().backoff() instanceof RetrySpec.Delay ? "retry.delay" : "retry.base";
         return clientTimer(true)
-                .filter(each -> ownNanos(each) >= ownNanos(backoff))
+                .filter(each -> limitNanos(each) >= ownNanos(backoff))
                 .orElse(backoff);
     }
 
@@ -162,7 +162,11 @@ record WaitSettings(
                 .flatMap(each ->
                         fired.between((long) (each.from() * 1e9), (long) ((each.to() + time.goodWithin()) * 1e9)))
                 .filter(each -> connects || !each.equals(FiredTimers.CONNECT_TIMEOUT))
-                .max(Comparator.comparingLong(this::ownNanos));
+                .max(Comparator.comparingLong(this::limitNanos));
+    }
+
+    private long limitNanos(String timer) {
+        return timer.equals(FiredTimers.DRIVER_DETECT) ? scenario.settings().nanos(timer) : ownNanos(timer);
     }
 
     /** Returns the limit that is still running on a dead connection when the run ends. All start together, so the shortest fires. */

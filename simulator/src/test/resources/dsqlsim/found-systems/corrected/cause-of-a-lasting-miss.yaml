@@ -1,7 +1,4 @@
-# With two objectives, a row of 'assess' misses until the repair. One run blames saturation, and the other the fault.
-# kind: If a slow server fills the pool, either can be named as the cause.
-# check: ObjectiveOnlyJudgesRowTest
-# symptom: expected: "fault" but was: "saturation"
+# A slow server is saturated until the repair. A row of 'assess' has the same cause, however long its objective makes the run.
 # seed: 11771
 # features: {"application":"hosted","architecture":"self-managed","fault":"slow","length":"permanent","loop":"open","mix":"writes","pool":"default","retry":"none","standby":"async","timeout":"none","workloads":"two"}
 # draws: ["9"]

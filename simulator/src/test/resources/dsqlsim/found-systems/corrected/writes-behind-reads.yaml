@@ -1,7 +1,4 @@
-# Slow reads fill the pool. With two objectives, a row of 'assess' blames saturation in one run, and the fault in the other.
-# kind: If a slow server fills the pool, either can be named as the cause.
-# check: ObjectiveOnlyJudgesRowTest
-# symptom: expected: "fault" but was: "saturation"
+# Slow reads fill the pool. A row of 'assess' has the same cause, however long its objective makes the run.
 # seed: 613000025
 # features: {"application":"standby","architecture":"aurora-global","driver":"dns","fault":"slow","forwarding":"off","length":"permanent","loop":"open","mix":"mixed","pool":"small","reads":"reader","retry":"default","routing":"dns","timeout":"none","users":"home","workloads":"one"}
 # draws: ["10"]

@@ -1,7 +1,4 @@
-# A shorter outage names dead-after, but the log has no attempt that this timer ended.
-# kind: Without `replays`, the setting in `waited-for` is inferred from the phases, and can be wrong.
-# check: RecordedFactsTest
-# symptom: a failure after DecidingWait[phase=resume, condition=null, setting=workload.app.connections.dead-after
+# The driver's monitoring ends the wait on a dead writer, long before dead-after would.
 # seed: 211005785
 # features: {"application":"standby","architecture":"aurora-global","driver":"wrapper","fault":"dns","forwarding":"session","length":"permanent","loop":"closed","mix":"reads","pool":"small","reads":"writer","retry":"none","routing":"dns","timeout":"attempt","users":"home","workloads":"two"}
 # draws: ["  - {id: first, at: 20000ms, for: 3s, zone-outage: us-east-1a}\n",""]
