@@ -66,9 +66,13 @@ record SlicePhases(
         return period.stream()
                 .filter(each -> each.state() != null && isSlowed(each))
                 .map(this::loggedQueue)
-                .filter(each -> each != null && !OWN_PHASE_QUEUES.contains(each))
+                .filter(SlicePhases::isResource)
                 .findFirst()
                 .orElse(null);
+    }
+
+    private static boolean isResource(String queue) {
+        return queue != null && !OWN_PHASE_QUEUES.contains(queue);
     }
 
     private boolean isSlowed(WaitSlice slice) {
@@ -102,8 +106,8 @@ record SlicePhases(
             case BROKEN -> RecoveryPhase.BROKEN_CONNECTION;
             case MISSING_TABLE -> MISSING_TABLE;
             case WRONG_DATA -> WRONG_DATA;
-            case STALE -> (open ? recovered : explained) ? DEAD_CONNECTION : impaired(slice.from());
-            case STALE_RETRIED -> (open ? recovered : explained) ? RETRY : impaired(slice.from());
+            case STALE -> (open ? recovered : explained) ? DEAD_CONNECTION : unanswered(slice, queue);
+            case STALE_RETRIED -> (open ? recovered : explained) ? RETRY : unanswered(slice, queue);
             case POOL, SLOW, FAILED, UNANSWERED, RETRIED -> {
                 if (WaitRecorder.LOCKS.equals(queue)) {
                     yield CONTENTION;
@@ -149,6 +153,11 @@ record SlicePhases(
                 yield waiting || sinceNanos < RULES.lastingNanos() ? CATCH_UP : UNEXPLAINED;
             }
         };
+    }
+
+    /** Attempts that are still in the queue of a slowed server when the run ends are logged like those on a dead connection. */
+    private RecoveryPhase unanswered(WaitSlice slice, String queue) {
+        return open && isSlowed(slice) && isResource(queue) ? SATURATION : impaired(slice.from());
     }
 
     /** At a low load, most slices have no answer. Late answers before and after a slice show that its requests did not wait for a repair. */
