@@ -180,6 +180,7 @@ class CorrectedInputsTest {
     @CsvSource(delimiter = '|', textBlock = """
             requests-outlast-a-drain       | slow    | faults.0.slow.factor
             drain-beside-a-dead-connection | suspect | health.sustain
+            drain-beside-a-repair          | suspect | health.sustain
             repair-between-retransmissions | fault   |
             planned-update-before-a-lookup | dns     | aurora.planned-dns-update
             update-before-a-java-lookup    | dns     | aurora.dns-update

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Puts the tested cause of the outage that a report explains into its result. {@link CauseSearch} decides which waits to replay. */
+/** Puts the tested cause of the outage that a report explains into its result. {@link ReplaySearch} decides which waits to replay. */
 public final class CauseReplay {
     /** A change counts if it moves the RTO by this share. */
     public static final double EFFECT_SHARE = 0.1;
@@ -92,7 +92,7 @@ public final class CauseReplay {
                         && OutageCause.waitOf(each.time()).replays().isEmpty())
                 .flatMap(outage -> {
                     ReplayOverrides overrides = ReplayOverrides.of(scenario, outage);
-                    return new CauseSearch(overrides, new WaitReplays(overrides, adaptation, simulation, tasks))
+                    return new ReplaySearch(overrides, new WaitReplays(overrides, adaptation, simulation, tasks))
                             .find()
                             .map(cause -> withCause(result, outage.time(), cause));
                 })

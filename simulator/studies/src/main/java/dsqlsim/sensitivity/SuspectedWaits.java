@@ -37,10 +37,9 @@ record SuspectedWaits(ReplayOverrides overrides, DecidingWait inferred) {
     /** Returns the model parameters that the outage waited for long enough to move its RTO, the longest wait first. */
     List<DecidingWait> logged() {
         return others(evidence().waits().stream()
-                .filter(each -> each.seconds() > CauseReplay.EFFECT_SHARE * overrides.seconds()
-                        && each.setting() != null
-                        && Ledger.find(each.setting()).isPresent())
-                .sorted(Comparator.comparingDouble(each -> -each.seconds()))
+                .filter(each -> each.setting() != null && Ledger.find(each.setting()).isPresent())
+                .filter(each -> wholeSeconds(each) > CauseReplay.EFFECT_SHARE * overrides.seconds())
+                .sorted(Comparator.comparingDouble(each -> -wholeSeconds(each)))
                 .map(each -> parameter(each.phase(), each.setting()))
                 .toList());
     }
@@ -49,8 +48,15 @@ record SuspectedWaits(ReplayOverrides overrides, DecidingWait inferred) {
     double loggedSeconds(DecidingWait wait) {
         return evidence().waits().stream()
                 .filter(each -> each.setting() != null && each.setting().equals(wait.setting()))
-                .mapToDouble(ParameterWait::seconds)
+                .mapToDouble(this::wholeSeconds)
                 .reduce(0, Math::max);
+    }
+
+    /** A logged wait counts only from the last repair, but the detector has watched a degraded part since before it. */
+    private double wholeSeconds(ParameterWait wait) {
+        return RecoveryPhase.SUSPECT.is(wait.phase())
+                ? Math.max(wait.seconds(), RecoveryPhase.FAULT.secondsIn(Outages.parts(overrides.outage().time())))
+                : wait.seconds();
     }
 
     /** Returns the factors of the faults that slow servers. Requests on such a server can outlast every step of the recovery. */

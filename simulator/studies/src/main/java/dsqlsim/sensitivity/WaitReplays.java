@@ -36,6 +36,9 @@ final class WaitReplays {
     /** The further events that every run may spend. They cost less than the start of the program. */
     private static final double BUDGET_EVENTS = 1_000_000;
 
+    /** The events beyond the budget for a replay that confirms a gain. Without it, the replay that found the gain would be wasted. */
+    private static final double CONFIRMATION_EVENTS = 500_000;
+
     private final ReplayOverrides overrides;
     private final Function<Scenario, Optional<Scenario>> adaptation;
     private final BiFunction<Scenario, Long, RunResult> simulation;
@@ -133,8 +136,11 @@ final class WaitReplays {
     }
 
     /** Returns the first changes whose replays fit into the rest of the budget. */
-    List<WaitChange> affordable(List<WaitChange> changes) {
+    List<WaitChange> affordable(List<WaitChange> changes, boolean confirmsGain) {
         double left = BUDGET_EVENTS + BUDGET_SHARE * outage.result().run().events() - spentEvents;
+        if (confirmsGain) {
+            left += CONFIRMATION_EVENTS;
+        }
         List<WaitChange> fitting = new ArrayList<>();
         for (WaitChange each : changes) {
             left -= expectedEvents(each);

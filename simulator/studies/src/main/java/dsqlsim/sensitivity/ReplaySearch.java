@@ -16,13 +16,13 @@ import java.util.function.Predicate;
  * Finds the wait that decides an outage. A wait is the cause if a replay that changes it moves the RTO. The inferred wait is always
  * replayed. Other suspects follow while the budget lasts, and the less evidence the run has for one, the more its replays must show.
  */
-final class CauseSearch {
+final class ReplaySearch {
     private final ReplayOverrides overrides;
     private final WaitReplays replays;
     private final SuspectedWaits suspects;
     private final DecidingWait inferred;
 
-    CauseSearch(ReplayOverrides overrides, WaitReplays replays) {
+    ReplaySearch(ReplayOverrides overrides, WaitReplays replays) {
         this.overrides = overrides;
         this.replays = replays;
         this.inferred = OutageCause.waitOf(overrides.outage().time());
@@ -65,7 +65,7 @@ final class CauseSearch {
             replays.change(inferred, true).ifPresent(changes::add);
         }
         logged.forEach(each -> replays.change(each, false).ifPresent(changes::add));
-        replays.replay(replays.affordable(changes));
+        replays.replay(replays.affordable(changes, /* confirmsGain= */ false));
         if (moved(inferred, true)) {
             return Optional.of(inferred);
         }
@@ -98,7 +98,8 @@ final class CauseSearch {
     /** Changes a wait in one direction, unless a replay has done so or the budget is spent. Returns true if the RTO followed. */
     private boolean moves(DecidingWait wait, boolean longer) {
         if (replays.outcome(wait, longer).isEmpty()) {
-            replays.change(wait, longer).ifPresent(each -> replays.replay(replays.affordable(List.of(each))));
+            boolean confirmsGain = moved(wait, false);
+            replays.change(wait, longer).ifPresent(each -> replays.replay(replays.affordable(List.of(each), confirmsGain)));
         }
         return moved(wait, longer);
     }
