@@ -177,14 +177,22 @@ class CorrectedInputsTest {
 
     /** The grader changes only times, so it does not score a factor. */
     @ParameterizedTest
+    @Tag("long")
     @CsvSource(delimiter = '|', textBlock = """
             requests-outlast-a-drain       | slow    | faults.0.slow.factor
             drain-beside-a-dead-connection | suspect | health.sustain
             drain-beside-a-repair          | suspect | health.sustain
             repair-between-retransmissions | fault   |
-            planned-update-before-a-lookup | dns     | aurora.planned-dns-update
-            update-before-a-java-lookup    | dns     | aurora.dns-update
-            crash-during-a-restart         | fault   |
+            """)
+    void furtherReplaysFindTheCauseOnDsql(String name, String phase, String setting) throws Exception {
+        furtherReplaysFindTheCause(name, phase, setting);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            planned-update-before-a-lookup | dns   | aurora.planned-dns-update
+            update-before-a-java-lookup    | dns   | aurora.dns-update
+            crash-during-a-restart         | fault |
             """)
     void furtherReplaysFindTheCause(String name, String phase, String setting) throws Exception {
         CauseOracle oracle = CauseOracle.of(text(name)).orElseThrow();
@@ -196,6 +204,7 @@ class CorrectedInputsTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(strings = {"writes-behind-reads", "cause-of-a-lasting-miss"})
     void theObjectiveDoesNotChangeTheCauseOfASlowServer(String name) throws Exception {
         new ObjectiveOnlyJudgesRowTest().checkStored("corrected/" + name);
@@ -215,7 +224,8 @@ class CorrectedInputsTest {
         LoggedRun run = new LoggedRun(text("unseen-timer"), "faults=[{at: 20s, zone-outage: us-east-1a}]");
 
         assertThat(run.result.faults().get(0).rto())
-                .filteredOn(each -> each.operation().equals("connect") && each.region().equals("us-east-1"))
+                .filteredOn(each ->
+                        each.operation().equals("connect") && each.region().equals("us-east-1"))
                 .extracting(each -> Outages.evidence(each).waitedFor().setting())
                 .containsExactly("aurora.driver-detect");
     }

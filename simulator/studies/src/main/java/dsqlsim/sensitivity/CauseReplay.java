@@ -127,8 +127,7 @@ public final class CauseReplay {
         boolean same = time.region().equals(tested.region())
                 && Objects.equals(time.from(), tested.from())
                 && Objects.equals(time.seconds(), tested.seconds())
-                && (time.seconds() != null
-                        || time.operation().equals(tested.operation()));
+                && (time.seconds() != null || time.operation().equals(tested.operation()));
         return same ? time.explainedBy(Outages.evidence(time).withWait(cause)) : time;
     }
 }

@@ -53,7 +53,10 @@ record ReplayOverrides(Scenario scenario, WorstOutage outage, boolean open, doub
     static ReplayOverrides of(Scenario scenario, WorstOutage outage) {
         RecoveryTime time = outage.time();
         return new ReplayOverrides(
-                scenario, outage, Outages.isOpen(time), time.seconds() == null ? time.downtime().total() : time.seconds());
+                scenario,
+                outage,
+                Outages.isOpen(time),
+                time.seconds() == null ? time.downtime().total() : time.seconds());
     }
 
     /** Returns the time at which the fault's last outage ended, or the end of the run if it is open. */
@@ -101,7 +104,9 @@ record ReplayOverrides(Scenario scenario, WorstOutage outage, boolean open, doub
                             settable("faults." + each.id() + ".for"),
                             Durations.format(Math.rint(longer ? delayedRepairNanos(each) : factor * each.forNanos()))));
         } else if (wait.setting() != null && wait.setting().endsWith(SLOWDOWN)) {
-            values.put(wait.setting(), slowdown(factor * Quantity.factor(wait.value()).orElseThrow()));
+            values.put(
+                    wait.setting(),
+                    slowdown(factor * Quantity.factor(wait.value()).orElseThrow()));
         } else if (wait.setting() != null) {
             String value = InputLines.realValue(scenario, wait.setting(), wait.value());
             double longest = longestNanos(value);

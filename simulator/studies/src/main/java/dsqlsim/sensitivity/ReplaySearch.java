@@ -51,7 +51,8 @@ final class ReplaySearch {
         if (overrides.open()) {
             return Optional.empty(); // Another wait can outlast the run, so an outage that stays open refutes nothing.
         }
-        DecidingWait cause = afterRefutedGain().orElse(new DecidingWait(RecoveryPhase.UNEXPLAINED.id(), null, null, null));
+        DecidingWait cause =
+                afterRefutedGain().orElse(new DecidingWait(RecoveryPhase.UNEXPLAINED.id(), null, null, null));
         return Optional.of(tested(cause)).filter(each -> !each.replays().isEmpty());
     }
 
@@ -92,14 +93,16 @@ final class ReplaySearch {
 
     /** A replay that saves more than the wait took has changed the course of the recovery, which can be chance. */
     private boolean savedOnlyItsOwnTime(DecidingWait wait) {
-        return overrides.seconds() - replays.outcome(wait, false).orElseThrow().seconds() <= suspects.loggedSeconds(wait);
+        return overrides.seconds() - replays.outcome(wait, false).orElseThrow().seconds()
+                <= suspects.loggedSeconds(wait);
     }
 
     /** Changes a wait in one direction, unless a replay has done so or the budget is spent. Returns true if the RTO followed. */
     private boolean moves(DecidingWait wait, boolean longer) {
         if (replays.outcome(wait, longer).isEmpty()) {
             boolean confirmsGain = moved(wait, false);
-            replays.change(wait, longer).ifPresent(each -> replays.replay(replays.affordable(List.of(each), confirmsGain)));
+            replays.change(wait, longer)
+                    .ifPresent(each -> replays.replay(replays.affordable(List.of(each), confirmsGain)));
         }
         return moved(wait, longer);
     }

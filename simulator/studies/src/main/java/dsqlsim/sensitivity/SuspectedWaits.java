@@ -28,16 +28,21 @@ record SuspectedWaits(ReplayOverrides overrides, DecidingWait inferred) {
             return Optional.empty();
         }
         return overrides.scenario().workloads().stream()
-                .filter(each -> overrides.isAffected(each) && each.routing().failover().isEmpty())
+                .filter(each ->
+                        overrides.isAffected(each) && each.routing().failover().isEmpty())
                 .findFirst()
                 .map(each -> new DecidingWait(
-                        inferred.phase(), inferred.condition(), "workload." + each.name() + ReplayOverrides.FAILOVER, "[]"));
+                        inferred.phase(),
+                        inferred.condition(),
+                        "workload." + each.name() + ReplayOverrides.FAILOVER,
+                        "[]"));
     }
 
     /** Returns the model parameters that the outage waited for long enough to move its RTO, the longest wait first. */
     List<DecidingWait> logged() {
         return others(evidence().waits().stream()
-                .filter(each -> each.setting() != null && Ledger.find(each.setting()).isPresent())
+                .filter(each ->
+                        each.setting() != null && Ledger.find(each.setting()).isPresent())
                 .filter(each -> wholeSeconds(each) > CauseReplay.EFFECT_SHARE * overrides.seconds())
                 .sorted(Comparator.comparingDouble(each -> -wholeSeconds(each)))
                 .map(each -> parameter(each.phase(), each.setting()))
@@ -55,7 +60,10 @@ record SuspectedWaits(ReplayOverrides overrides, DecidingWait inferred) {
     /** A logged wait counts only from the last repair, but the detector has watched a degraded part since before it. */
     private double wholeSeconds(ParameterWait wait) {
         return RecoveryPhase.SUSPECT.is(wait.phase())
-                ? Math.max(wait.seconds(), RecoveryPhase.FAULT.secondsIn(Outages.parts(overrides.outage().time())))
+                ? Math.max(
+                        wait.seconds(),
+                        RecoveryPhase.FAULT.secondsIn(
+                                Outages.parts(overrides.outage().time())))
                 : wait.seconds();
     }
 
@@ -63,7 +71,8 @@ record SuspectedWaits(ReplayOverrides overrides, DecidingWait inferred) {
     List<DecidingWait> slowdowns() {
         return overrides.scenario().faults().stream()
                 .filter(each -> FaultTraits.slowdown(each.action()) > 1
-                        && overrides.outage().causes().stream().anyMatch(cause -> cause.id().equals(each.id())))
+                        && overrides.outage().causes().stream()
+                                .anyMatch(cause -> cause.id().equals(each.id())))
                 .map(each -> new DecidingWait(
                         RecoveryPhase.SLOW.id(),
                         null,
@@ -84,7 +93,8 @@ record SuspectedWaits(ReplayOverrides overrides, DecidingWait inferred) {
                 limits.put(FiredTimers.CONNECT_TIMEOUT, each.connections().connectTimeoutNanos());
                 limits.put(FiredTimers.DEAD_AFTER, each.connections().policy().deadAfterNanos());
                 limits.put(FiredTimers.VALIDATION, each.connections().policy().validationNanos());
-                limits.values().removeIf(nanos -> nanos <= 0 || ReplayOverrides.SHORTER * nanos / 1e9 > overrides.seconds());
+                limits.values()
+                        .removeIf(nanos -> nanos <= 0 || ReplayOverrides.SHORTER * nanos / 1e9 > overrides.seconds());
                 limits.forEach((key, nanos) -> waits.add(new DecidingWait(
                         RecoveryPhase.RETRY.id(), null, "workload." + each.name() + "." + key, Durations.format((double)
                                 nanos))));

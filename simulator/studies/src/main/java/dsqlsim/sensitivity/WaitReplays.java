@@ -110,7 +110,8 @@ final class WaitReplays {
             }
         }
         long endNanos = nanos;
-        return overrides.reread(values)
+        return overrides
+                .reread(values)
                 .flatMap(adaptation)
                 .map(each -> new WaitChange(wait, longer, values, until(each, endNanos)));
     }

@@ -587,9 +587,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
 
     @Override
     protected long silence(Connection connection) {
-        return aurora.monitorsHosts
-                ? connection.monitoredSilenceLimit(aurora.driverDetect)
-                : super.silence(connection);
+        return aurora.monitorsHosts ? connection.monitoredSilenceLimit(aurora.driverDetect) : super.silence(connection);
     }
 
     @Override

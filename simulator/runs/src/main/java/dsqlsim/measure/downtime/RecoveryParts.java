@@ -22,7 +22,6 @@ import static dsqlsim.vocabulary.RecoveryPhase.RESTORE;
 import static dsqlsim.vocabulary.RecoveryPhase.RETRY;
 import static dsqlsim.vocabulary.RecoveryPhase.SATURATION;
 import static dsqlsim.vocabulary.RecoveryPhase.SCALE;
-import static dsqlsim.vocabulary.RecoveryPhase.SCHEMA_CHANGE;
 import static dsqlsim.vocabulary.RecoveryPhase.UNEXPLAINED;
 
 import dsqlsim.collect.TimedList;
