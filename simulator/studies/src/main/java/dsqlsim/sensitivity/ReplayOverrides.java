@@ -106,7 +106,7 @@ record ReplayOverrides(Scenario scenario, WorstOutage outage, boolean open, doub
         } else if (wait.setting() != null && wait.setting().endsWith(SLOWDOWN)) {
             values.put(
                     wait.setting(),
-                    slowdown(factor * Quantity.factor(wait.value()).orElseThrow()));
+                    slowdown(factor * Quantity.factor(wait.value()).getAsDouble()));
         } else if (wait.setting() != null) {
             String value = InputLines.realValue(scenario, wait.setting(), wait.value());
             double longest = longestNanos(value);
