@@ -1,4 +1,5 @@
 # Brief outages total 2.6 s (UNKNOWN), and 3.7 s (FAIL) beside a harmless fault.
+# With an RTO limit of 3 s, ten seeds give 3 PASS, 4 UNKNOWN and 3 FAIL, both with and without the harmless fault.
 # kind: The verdict can depend on the seed if a partial outage lasts about 10 s, or if brief outages add up.
 # check: HarmlessFaultTest
 # symptom: expected: ["first: RTO UNKNOWN, RPO MET"] but was: ["first: RTO MISSED, RPO MET"]

@@ -1,4 +1,5 @@
 # The latency rises by 10.5 % in the shorter run, and by less than the tolerance of 10 % in the longer one.
+# The change is about 10 %. Three of six seeds report it.
 # kind: Chance decides whether `diff` reports a change near its tolerance.
 # check: DiffAgreesTest
 # symptom: following elements: ["write latency after the fault: worse"]

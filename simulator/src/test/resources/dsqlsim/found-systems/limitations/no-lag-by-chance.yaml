@@ -1,4 +1,5 @@
 # The lag is almost zero at the fault of the exact run, so it loses nothing. The estimate has another lag, and loses 105 commits.
+# 39 of 40 seeds leave commits behind, so the exact run of this seed is the exception.
 # kind: With asynchronous replication, chance decides whether one run loses a commit.
 # check: run --no-checks --set expect=[lost==0]
 # symptom: No data was lost in this run.
