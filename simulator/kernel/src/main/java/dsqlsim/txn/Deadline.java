@@ -36,6 +36,7 @@ public record Deadline(
         ROUTING("clients can still change their route"),
         DEAD_CONNECTION("workload %s gives up its dead connections"),
         BROKEN_CONNECTION("the pool of workload %s can hand out a broken connection"),
+        ORPHANED_LOCK("the row locks of a dead client can block workload %s"),
         CLIENT_TIMEOUT("a timeout of workload %s can expire");
 
         private final String wording;

@@ -4,6 +4,7 @@ import dsqlsim.kernel.Event;
 import dsqlsim.kernel.Station;
 import dsqlsim.random.Distribution;
 import dsqlsim.random.Randomness;
+import dsqlsim.txn.OrphanedLocks;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -148,9 +149,14 @@ public abstract class Node {
         return incarnation;
     }
 
-    /** Returns true if an unreachable client holds row locks, and a timer will release them. */
-    public boolean awaitsDeadClient() {
-        return false;
+    /** Returns the row locks that dead or unreachable clients hold on this node. */
+    public List<OrphanedLocks> orphanedLocks() {
+        return List.of();
+    }
+
+    /** Returns true if such a client holds row locks, and a timer will release them. */
+    public final boolean awaitsDeadClient() {
+        return orphanedLocks().stream().anyMatch(each -> each.timeoutNanos() != Long.MAX_VALUE);
     }
 
     final void holdDown(boolean power) {

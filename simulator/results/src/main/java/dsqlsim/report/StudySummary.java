@@ -163,8 +163,9 @@ public record StudySummary(
 
     /** Returns the downtime of a fault. It is a lower bound if service can still stop after the run. */
     public static Extent downtimeOf(FaultResult fault) {
+        Verdict verdict = VerdictRules.worst(List.of(fault), VerdictRules::rtoVerdict);
         boolean threatened = fault.findings().questions().threat().isPresent()
-                && VerdictRules.worst(List.of(fault), VerdictRules::rtoVerdict) == Verdict.UNKNOWN;
+                && (verdict == Verdict.UNKNOWN || verdict == Verdict.MISSED);
         return worse(fault.downtime(), Extent.of(0, !threatened));
     }
 

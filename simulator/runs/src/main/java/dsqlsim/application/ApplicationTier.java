@@ -148,6 +148,11 @@ public final class ApplicationTier {
         switches.forEach(each -> each.addDeadline(all));
     }
 
+    /** True while some users have not followed a traffic switch. */
+    public boolean movesUsers() {
+        return switches.stream().anyMatch(TrafficSwitch::isMoving);
+    }
+
     /** True while a standby is scaling up. */
     public boolean scalesUp() {
         return hosted().anyMatch(HostedWorkload::scalesUp);

@@ -48,7 +48,15 @@ interface Plans {
         @Override
         public Plan plan(long serial) {
             long transaction = Randomness.key(key, serial);
-            int kind = kindOfKey(transaction);
+            return plan(kindOfKey(transaction), serial, transaction);
+        }
+
+        /** Returns the plan that a serial number would have if its transaction were of a given type. */
+        Plan plan(int kind, long serial) {
+            return plan(kind, serial, Randomness.key(key, serial));
+        }
+
+        private Plan plan(int kind, long serial, long transaction) {
             TransactionSpec spec = mix[kind];
             if (spec.script() != null) {
                 return scripts.plan(kind, serial, Randomness.key(transaction, ROWS));

@@ -49,6 +49,13 @@ final class ScriptPlans {
         }
     }
 
+    /** Returns a generator with the same hot keys, whose new rows and warnings stay out of the run. */
+    ScriptPlans copyFor(Keyspace scratch) {
+        ScriptPlans copy = new ScriptPlans(workload, spec, scratch);
+        copy.hotKeys.putAll(hotKeys);
+        return copy;
+    }
+
     Plan plan(int kind, long serial, long key) {
         if (scripts[kind] == null) {
             scripts[kind] = new CompiledScript(spec.transactions().get(kind));

@@ -17,6 +17,7 @@ import dsqlsim.workload.Arrivals.ScheduledArrivals;
 import dsqlsim.workload.Hosting.Admission;
 import dsqlsim.workload.Hosting.RequestRoute;
 import dsqlsim.workload.Keyspace.KeyTable;
+import dsqlsim.workload.LockExposure.FutureLoad;
 import dsqlsim.workload.Plans.DrawnPlans;
 import dsqlsim.workload.Plans.ScheduledPlans;
 import dsqlsim.workload.PoolSlots.Chain;
@@ -34,6 +35,9 @@ final class Workload {
     private final ClientSide at;
     private final Plans plans;
     private final ScriptPlans scripts;
+    /** Null if every transaction has steps, or the workload has a schedule. */
+    private final RowDraws rows;
+
     private final IntUnaryOperator tableOfRow;
     private final Arrivals arrivals;
     private final RegionalPools pool;
@@ -81,14 +85,12 @@ final class Workload {
         this.scripts = new ScriptPlans(at.workload(), spec, keyspace);
         this.tableOfRow = keyspace::baseTableOf;
         KeyTable table = spec.usesKeys() ? keyspace.table(spec.keys().table()) : null;
+        this.rows = table == null || spec.arrivals() instanceof ArrivalsSpec.Schedule
+                ? null
+                : new RowDraws(table, spec, laws.apply(spec.keys()), hotKeys, shardOfRow);
         this.plans = spec.arrivals() instanceof ArrivalsSpec.Schedule schedule
                 ? new ScheduledPlans(at.workload(), at.key(), table, schedule, scripts)
-                : new DrawnPlans(
-                        at.workload(),
-                        at.key(),
-                        spec.transactions(),
-                        table == null ? null : new RowDraws(table, spec, laws.apply(spec.keys()), hotKeys, shardOfRow),
-                        scripts);
+                : new DrawnPlans(at.workload(), at.key(), spec.transactions(), rows, scripts);
         this.arrivals = arrivals(spec.arrivals());
         this.demand = new ConnectionDemand(at);
         this.pool = new RegionalPools(at, routers, demand);
@@ -177,6 +179,15 @@ final class Workload {
 
     int kind(long serial) {
         return plans.kind(serial);
+    }
+
+    /** Returns the load of a workload without a schedule. Its new rows are numbered in {@code scratch}. */
+    FutureLoad futureLoad(Keyspace scratch) {
+        WorkloadSpec spec = at.spec();
+        return new FutureLoad(
+                spec,
+                new DrawnPlans(at.workload(), at.key(), spec.transactions(), rows, scripts.copyFor(scratch)),
+                load.factor());
     }
 
     List<Doubt> doubts() {

@@ -115,6 +115,11 @@ public record RunRequest(
                 number, model.withSlowLeaders(), RunFidelity.LIGHT, proof, shortening, databaseFigure, awaitsAlarms);
     }
 
+    /** Returns this run for such a wait, with the scenario's whole duration. */
+    public RunRequest throughLongWait() {
+        return forLongWait().ending(Shortening.WHILE_DOWN);
+    }
+
     /** Returns this run without an early end, in a form no heavier than the scaled one. It measures the state after a recovery. */
     public RunRequest settling() {
         return followed().unwatched().awaitingAlarms(false).ending(Shortening.WHILE_DOWN);

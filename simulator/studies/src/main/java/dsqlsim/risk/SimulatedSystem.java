@@ -20,6 +20,7 @@ import dsqlsim.risk.EpisodeOutcome.AwayTime;
 import dsqlsim.risk.EpisodeOutcome.LastingOutage;
 import dsqlsim.risk.EpisodeRuns.EpisodeRun;
 import dsqlsim.risk.JudgedFailure.FailureJudge;
+import dsqlsim.run.conclude.Trial;
 import dsqlsim.run.drive.ScenarioTimers;
 import dsqlsim.run.estimate.ShortRun;
 import dsqlsim.run.play.Options;
@@ -29,6 +30,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.sensitivity.CauseReplay;
 import dsqlsim.service.Clusters;
 import dsqlsim.service.Order.ScheduledOrder;
+import dsqlsim.txn.Deadline.DeadlineKind;
 import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.workload.ArrivalsSpec;
 import java.util.ArrayList;
@@ -56,6 +58,9 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
 
     /** A degradation is known only to its last unserved request. If that is this close to a repair, it lasted until the repair. */
     private static final double DEGRADATION_GAP_SECONDS = 10;
+
+    /** A load balancer keeps a connection for at most seven days. A longer traffic switch is taken to outlast every failure. */
+    private static final double MAX_SWITCH_SECONDS = 8 * 86_400;
 
     private static final Options OPTIONS = Options.STANDARD.withoutChecks().withoutControlRuns();
 
@@ -177,9 +182,28 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
         boolean repaired = Double.isFinite(run.episode().length());
         Options options = repaired ? OPTIONS : Options.STANDARD.withoutChecks();
         FailureOutcome made = new FailureRun(struck(run), run.key() & Long.MAX_VALUE, options, request).simulate();
+        double moved = repaired ? 0 : usersMovedSeconds(made);
+        if (moved > 0) {
+            Scenario longer = struck(run).lasting((long) ((moved + WATCHED_SECONDS) * NANOS));
+            RunRequest waiting = request.throughLongWait();
+            request = request.isFullSize() ? waiting.atFullSize() : waiting;
+            made = new FailureRun(longer, run.key() & Long.MAX_VALUE, options, request).simulate();
+        }
         double end = repaired ? plannedSeconds(run) : made.result().run().simulated();
         Episode episode = repaired ? run.episode() : run.episode().until(end - begin);
         return new SimulatedEpisode(request, made.result(), outcome(episode, begin, end, made));
+    }
+
+    /** Returns the time by which the last users have left an outage that is still open; 0 if no traffic switch ends it in time. */
+    private static double usersMovedSeconds(FailureOutcome outcome) {
+        Trial trial = outcome.last().trial();
+        boolean open = trial.away().stream().anyMatch(each -> Double.isInfinite(each.to()));
+        return trial.pending().stream()
+                .filter(each -> open && each.kind() == DeadlineKind.TRAFFIC_SWITCH && !each.threatens())
+                .mapToDouble(each -> each.dueNanos() / NANOS)
+                .filter(each -> each < MAX_SWITCH_SECONDS)
+                .max()
+                .orElse(0);
     }
 
     /** Returns the length of a run without shortening; 0 if no repair ends it, so that its recovery decides. */

@@ -603,6 +603,11 @@ final class DbInstance extends Instance implements LogWriter.Owner {
     }
 
     @Override
+    protected String keepAliveSetting(SqlSession session) {
+        return session.origin == null ? super.keepAliveSetting(session) : "aurora-global.forwarding-idle";
+    }
+
+    @Override
     protected void ended(SqlSession session) {
         forwarding.onEnded(session);
     }

@@ -15,6 +15,7 @@ import dsqlsim.random.Randomness;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Observer;
 import dsqlsim.txn.OpenWaits;
+import dsqlsim.txn.OrphanedLocks;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.RowVersions;
 import dsqlsim.txn.Version;
@@ -134,22 +135,34 @@ public abstract class Instance extends Node implements LockingDatabase {
         return keepAliveLane;
     }
 
+    /** Returns the parameter that sets the length of {@link #keepAlive}. */
+    protected String keepAliveSetting(SqlSession session) {
+        return "engine.keepalive";
+    }
+
     /** A session has ended without a request of its client. */
     protected void ended(SqlSession session) {}
 
     @Override
-    public final boolean awaitsDeadClient() {
-        return up()
-                && !paused()
-                && sessions.stream()
-                        .anyMatch(each -> each.locksHeld() > 0 && keepAlive(each) != null && !reaches(each.peer));
+    public final List<OrphanedLocks> orphanedLocks() {
+        return up() && !paused()
+                ? sessions.stream()
+                        .filter(SqlSession::holdsOrphanedLocks)
+                        .map(SqlSession::orphanedLocks)
+                        .toList()
+                : List.of();
+    }
+
+    /** Returns true if a peer runs, and messages pass in both directions. */
+    final boolean hears(Node peer) {
+        return reaches(peer) && !peer.paused() && world.reachable(peer, this);
     }
 
     /** Logs the time for which a dead client's session has kept its locks. That session ends now. */
-    final void logOrphanedLocks() {
+    final void logOrphanedLocks(SqlSession session) {
         long now = world.now();
-        world.timers()
-                .waited("engine.keepalive", "a dead client's lock", TimerLog.REQUEST, now - config.keepAlive, now);
+        long since = now - keepAlive(session).lengthNanos();
+        world.timers().waited(keepAliveSetting(session), "a dead client's lock", TimerLog.REQUEST, since, now);
     }
 
     /** A commit has been installed. */

@@ -12,6 +12,7 @@ import dsqlsim.kernel.TimerLane;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.OpenWaits;
+import dsqlsim.txn.OrphanedLocks;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
 import dsqlsim.txn.RowMode;
@@ -45,6 +46,11 @@ public final class SqlSession extends Locker implements ServerEnd {
 
     private final LockRules rules;
     private final IdleCheck keepAlive = new IdleCheck(this);
+    /** The time at which {@link #keepAlive} was last started. */
+    private long idleSinceNanos;
+    /** The incarnation of {@link #peer} that opened this session. */
+    private final int peerIncarnation;
+
     private Attempt attempt;
     private Plan plan;
     /** The timestamp as of which it reads; -1 when no transaction runs. */
@@ -84,6 +90,7 @@ public final class SqlSession extends Locker implements ServerEnd {
         this.instance = instance;
         this.connection = connection;
         this.peer = peer;
+        this.peerIncarnation = peer.incarnation();
         this.origin = origin;
         this.config = instance.config;
         this.lockWait = new LockWait(this);
@@ -514,16 +521,40 @@ public final class SqlSession extends Locker implements ServerEnd {
     void keepAlive() {
         TimerLane lane = locksHeld() > 0 || instance.tableLocks.awaits(this) ? instance.keepAlive(this) : null;
         if (lane != null && !keepAlive.pending()) {
+            idleSinceNanos = instance.now();
             lane.start(keepAlive);
         }
+    }
+
+    /** Returns true if this session holds or awaits row locks, and no client can end its transaction. */
+    boolean holdsOrphanedLocks() {
+        if (commits() || (locksHeld() == 0 && !waitsForLock())) {
+            return false;
+        }
+        // A forwarding instance that has restarted knows nothing of its former sessions.
+        return !instance.hears(peer)
+                || (origin != null && (peer.incarnation() != peerIncarnation || !origin.instance.hears(origin.peer)));
+    }
+
+    OrphanedLocks orphanedLocks() {
+        TimerLane lane = instance.keepAlive(this);
+        return new OrphanedLocks(
+                usedPlan,
+                usedAccesses,
+                config.locksReads,
+                instance.keepAliveSetting(this),
+                lane == null ? Long.MAX_VALUE : lane.lengthNanos(),
+                keepAlive.pending() ? idleSinceNanos : instance.now());
     }
 
     private void checkPeer() {
         boolean orphaned = origin != null && (origin.over() || connection.attempt != attempt);
         if (instance.reaches(peer) && !orphaned) {
             keepAlive();
-        } else if (origin == null) {
-            instance.logOrphanedLocks();
+            return;
+        }
+        instance.logOrphanedLocks(this);
+        if (origin == null) {
             instance.cutOff(this);
         } else {
             instance.drop(this);

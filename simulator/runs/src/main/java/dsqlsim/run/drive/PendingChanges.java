@@ -46,6 +46,9 @@ public final class PendingChanges {
     /** The deadlines that follow from the scenario and the last fault change; null until they are needed. */
     private List<Deadline> ofScenario;
 
+    /** Null until the first fault begins. */
+    private OrphanThreats orphans;
+
     private long changedAtNanos;
 
     public PendingChanges(Scenario scenario, DeployedSystem system, Clients clients, FaultTimeline faults) {
@@ -58,6 +61,7 @@ public final class PendingChanges {
     public void faultsChanged() {
         changedAtNanos = system.world().now();
         ofScenario = null;
+        orphans = new OrphanThreats(scenario, system.world(), clients);
     }
 
     /** Returns true if the database may not have noticed the last fault change yet. */
@@ -136,6 +140,9 @@ public final class PendingChanges {
         }
         system.surroundings().application.addDeadlines(all);
         new ServiceThreats(scenario, system, clients, faults, changedAtNanos).addDeadlines(all);
+        if (orphans != null) {
+            orphans.addDeadlines(all);
+        }
         for (Occurrence each : faults.active()) {
             if (each.until != Occurrence.NEVER) {
                 all.add(Deadline.at(

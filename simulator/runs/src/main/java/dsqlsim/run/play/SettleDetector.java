@@ -93,6 +93,10 @@ public final class SettleDetector implements Experiment.EarlyEnd {
     private long firstReducedNanos = -1;
     private boolean down;
     private boolean recovering;
+
+    /** True if clients fail while users follow a traffic switch. A shortened run does not wait for long-lived connections. */
+    private boolean awaitsUsers;
+
     private boolean settled;
 
     /** A run has settled after {@code quietNanos} without a disturbance. */
@@ -125,7 +129,7 @@ public final class SettleDetector implements Experiment.EarlyEnd {
         if (lastChange != seenFaultChangeNanos) {
             seenFaultChangeNanos = lastChange;
             fullLoadNanos = 0;
-            if (recovering) {
+            if (recovering || awaitsUsers) {
                 interrupted.add(lastChange);
             }
         }
@@ -136,6 +140,8 @@ public final class SettleDetector implements Experiment.EarlyEnd {
         down = outlook.down();
         recovering = deadline != Outlook.NONE
                 && (outlook.down() || isUnreachable(now) || clients.failedSince(now - DOWN_NANOS));
+        awaitsUsers = run.surroundings.application.movesUsers()
+                && (clients.failedSince(now - DOWN_NANOS) || !clients.allServed());
         return shortening != Shortening.NONE && shorten(now, outlook, deadline);
     }
 

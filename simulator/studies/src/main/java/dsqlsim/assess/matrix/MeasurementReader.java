@@ -36,6 +36,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.PhaseResult;
 import dsqlsim.report.ServiceReturn;
 import dsqlsim.report.SettledState.StateFigures;
+import dsqlsim.report.StudySummary;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadResult.ErrorCount;
@@ -146,7 +147,7 @@ public final class MeasurementReader {
         LongestOutage cause = LongestOutage.of(result, fault);
         RecoveryTime longest = cause.longest();
         ServiceReturn service = ServiceReturn.of(fault);
-        Extent downtime = fault.downtime();
+        Extent downtime = StudySummary.downtimeOf(fault);
         boolean permanent = downtime.is(ExtentKind.UNTIL_REPAIR);
         boolean ended = !permanent && (longest == null || longest.seconds() != null);
         boolean neverStopped = Objects.equals(service.after(), 0.0) && service.degradation() != null;
