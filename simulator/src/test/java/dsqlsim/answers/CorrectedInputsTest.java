@@ -141,6 +141,24 @@ class CorrectedInputsTest {
     }
 
     @Test
+    void aMissIsFollowedToALaterOutage() throws Exception {
+        new ObjectiveOnlyJudgesRowTest().checkStored("corrected/later-outage-of-a-miss");
+    }
+
+    @Test
+    void riskFollowsUsersUntilTheirConnectionsEnd() throws IOException {
+        assertThat(answer(
+                        "risk-of-kept-connections",
+                        "risk",
+                        "--runs=2",
+                        "--set=application.keep-alive=11m",
+                        "--set=measure.pass-share=75%"))
+                .startsWith("PASS")
+                .containsPattern("infrastructure 1[12] min")
+                .doesNotContain("last until the repair");
+    }
+
+    @Test
     void aRangeStartsAtTheStatedElectionTime() throws Exception {
         new RangeEndsTest().checkStored("corrected/range-below-an-election");
     }

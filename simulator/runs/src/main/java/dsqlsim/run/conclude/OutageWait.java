@@ -196,9 +196,9 @@ final class OutageWait {
         } else {
             phase = current == null ? gradualStep().orElse(Outages.phase(time)) : RecoveryPhase.longest(parts);
         }
-        RecoveryPhase main = next.isEmpty() && isBlocked(phase) && waitsForOrphan()
-                ? RecoveryPhase.ORPHANED_LOCK
-                : clientWait(phase);
+        Optional<String> orphanTimeout = next.isEmpty() && isBlocked(phase) ? orphanTimeout() : Optional.empty();
+        orphanTimeout.ifPresent(each -> timers.put(RecoveryPhase.ORPHANED_LOCK.id(), each));
+        RecoveryPhase main = orphanTimeout.isPresent() ? RecoveryPhase.ORPHANED_LOCK : clientWait(phase);
         if ((phase == RecoveryPhase.FAULT || main == RecoveryPhase.ORPHANED_LOCK)
                 && main != phase
                 && phase.isIn(parts)) {
@@ -265,18 +265,22 @@ final class OutageWait {
                 .findFirst();
     }
 
-    /** Returns true if a dead client's session kept its locks until the end of the outage, while the database could serve. */
-    private boolean waitsForOrphan() {
+    /** Returns the timeout of a dead client's session that kept its locks until the end of the outage, while the database could serve. */
+    private Optional<String> orphanTimeout() {
         if (open) {
-            return run.system().hasOrphanedLocks()
-                    && (obstacle().isEmpty() || time.downtime().partial());
+            return run.system()
+                    .orphanTimeout()
+                    .filter(each -> obstacle().isEmpty() || time.downtime().partial());
         }
-        double end = time.from() + time.seconds();
+        double seconds = time.downtime().longest() == null ? time.seconds() : time.downtime().longest();
+        double end = time.from() + seconds;
         // Few requests may need the locked row, so the last of them can fail some time before its release.
-        return endedWithoutRepair
-                && run.system().timers().waitsFor(WaitSettings.ORPHAN_TIMEOUT).stream()
-                        .anyMatch(each -> each.fromNanos() / 1e9 < end
-                                && Math.abs(each.toNanos() / 1e9 - end) <= time.seconds() / 4);
+        return Stream.of("engine.keepalive", "aurora-global.forwarding-idle")
+                .filter(setting -> endedWithoutRepair
+                        && run.system().timers().waitsFor(setting).stream()
+                                .anyMatch(each -> each.fromNanos() / 1e9 < end
+                                        && Math.abs(each.toNanos() / 1e9 - end) <= seconds / 4))
+                .findFirst();
     }
 
     /** Returns the wait for the fault if the outage only paused in it, and a step is still pending. */

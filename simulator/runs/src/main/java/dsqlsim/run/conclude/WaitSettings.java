@@ -44,9 +44,6 @@ record WaitSettings(
         List<SystemEvent> events,
         Predicate<String> raised,
         FiredTimers fired) {
-    /** The time after which PostgreSQL ends the session of a dead client. */
-    static final String ORPHAN_TIMEOUT = "engine.keepalive";
-
     private static final String TTL = "routing.dns-ttl";
 
     /** {@code timer} is the parameter whose timer ended the phase or is still running; null without one. */
@@ -68,7 +65,6 @@ record WaitSettings(
             case SCALE -> scenario.settings().asked("aurora.acu-burst") ? "aurora.acu-range" : timer;
             case CONNECTION_STORM ->
                 workload.connections().maxAgeNanos() == 0 ? "connections.max-age" : "connections.wait";
-            case ORPHANED_LOCK -> ORPHAN_TIMEOUT;
             case SCALE_UP -> "application.scale-up";
             case TRAFFIC_SWITCH -> trafficTimer(timer);
             case DNS -> dnsTimer(timer);

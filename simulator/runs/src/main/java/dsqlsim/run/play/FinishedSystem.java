@@ -97,9 +97,12 @@ public final class FinishedSystem implements Names {
         return run.deployment.standbyLossesNanos();
     }
 
-    /** Returns true if the session of an unreachable client still holds locks. */
-    public boolean hasOrphanedLocks() {
-        return run.world.nodes().stream().anyMatch(Node::awaitsDeadClient);
+    /** Returns the parameter that will end the session of an unreachable client, if one still holds locks. */
+    public Optional<String> orphanTimeout() {
+        return run.world.nodes().stream()
+                .filter(Node::awaitsDeadClient)
+                .map(each -> each.orphanedLocks().get(0).setting())
+                .findFirst();
     }
 
     /** Returns a new list of the deadlines that the database itself reports. */

@@ -1,7 +1,4 @@
-# A first outage misses a short RTO, so the run ends before the connections expire and service stops.
-# kind: A run of `assess` that has missed its objective can end before a later outage.
-# check: ObjectiveOnlyJudgesRowTest
-# symptom: downtime: Extent[kind=UNTIL_REPAIR
+# A first outage misses a short RTO. Service stops again when the connections expire.
 # seed: 2741000340
 # features: {"application":"standby","architecture":"aurora-global","driver":"proxy","fault":"dns","forwarding":"off","length":"permanent","loop":"closed","mix":"mixed","pool":"default","reads":"reader","retry":"default","routing":"client","timeout":"deadline","users":"home","workloads":"two"}
 # draws: ["10"]

@@ -1,0 +1,72 @@
+package dsqlsim.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.ObjectArrays;
+import dsqlsim.assess.advice.Assessments;
+import dsqlsim.cli.CommandAnswer;
+import dsqlsim.report.PassStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The row locks of a dead client withhold a PASS for as long as they can cause an outage. */
+@Tag("slow")
+class OrphanedLocksTest {
+    private static final String LOST_REGION = "--set=faults=[{at: 15.4s, region-outage: us-east-2}]";
+
+    @Test
+    void assessFollowsTheLocksOfAForwardedSession() throws IOException {
+        String text = text("forwarded-locks") + "objectives: {rto: 100s}\n";
+
+        assertThat(Assessments.statusOfRow(text, "region", "measure.pass-share=95%"))
+                .isEqualTo(PassStatus.FAIL);
+    }
+
+    @Test
+    void aShortRunIsUnknownAndALongOneNamesTheTimeout() throws IOException {
+        assertThat(forwarded("--set=duration=125s"))
+                .startsWith("UNKNOWN")
+                .contains("the row locks of a dead client can block workload app", "aurora-global.forwarding-idle");
+        assertThat(forwarded("--set=duration=500s")).startsWith("FAIL").contains("aurora-global.forwarding-idle");
+        assertThat(forwarded("--set=duration=125s", "--set=aurora-global.forwarding-idle=10s"))
+                .startsWith("PASS");
+    }
+
+    /** Without a timeout, each request for a locked row keeps its connection. */
+    @ParameterizedTest
+    @CsvSource({
+        "10000000, 30s, 300s, PASS",
+        "100000, 1s, 300s, PASS",
+        "100000, 1h, 300s, UNKNOWN",
+        "1000000, 1h, never, UNKNOWN"
+    })
+    void onlyLocksThatCanFillThePoolWithholdAPass(int keys, String timeout, String keepAlive, PassStatus status)
+            throws IOException {
+        CommandAnswer answer = CommandAnswer.of(
+                text("locks-of-a-lost-zone"),
+                "run",
+                "--no-checks",
+                "--set=workload.web.keys.space=" + keys,
+                "--set=workload.web.timeout=" + timeout,
+                "--set=engine.keepalive=" + keepAlive);
+
+        assertThat(answer.badge()).as(answer.text()).isEqualTo(status);
+        assertThat(answer.text().replaceAll("\\s+", " ").contains("row locks of a dead client"))
+                .as(answer.text())
+                .isEqualTo(status == PassStatus.UNKNOWN);
+    }
+
+    private static String forwarded(String... options) throws IOException {
+        String[] all = ObjectArrays.concat(
+                new String[] {LOST_REGION, "--set=objectives.rto=120s", "--no-checks"}, options, String.class);
+        return CommandAnswer.of(text("forwarded-locks"), "run", all).text().replaceAll("\\s+", " ");
+    }
+
+    private static String text(String name) throws IOException {
+        return Files.readString(StoredSystem.FOLDER.resolve("corrected/" + name + ".yaml"));
+    }
+}
