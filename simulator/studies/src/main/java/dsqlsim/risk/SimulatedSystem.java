@@ -59,8 +59,8 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
     /** A degradation is known only to its last unserved request. If that is this close to a repair, it lasted until the repair. */
     private static final double DEGRADATION_GAP_SECONDS = 10;
 
-    /** A load balancer keeps a connection for at most seven days. A longer traffic switch is taken to outlast every failure. */
-    private static final double MAX_SWITCH_SECONDS = 8 * 86_400;
+    /** A traffic switch is not followed if this share of the failures is repaired before its end. */
+    private static final double REPAIRED_SHARE = 0.9999;
 
     private static final Options OPTIONS = Options.STANDARD.withoutChecks().withoutControlRuns();
 
@@ -183,7 +183,7 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
         Options options = repaired ? OPTIONS : Options.STANDARD.withoutChecks();
         FailureOutcome made = new FailureRun(struck(run), run.key() & Long.MAX_VALUE, options, request).simulate();
         double moved = repaired ? 0 : usersMovedSeconds(made);
-        if (moved > 0) {
+        if (moved > 0 && canLastUntil(run.episode(), moved - begin)) {
             Scenario longer = struck(run).lasting((long) ((moved + WATCHED_SECONDS) * NANOS));
             RunRequest waiting = request.throughLongWait();
             request = request.isFullSize() ? waiting.atFullSize() : waiting;
@@ -194,14 +194,18 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
         return new SimulatedEpisode(request, made.result(), outcome(episode, begin, end, made));
     }
 
-    /** Returns the time by which the last users have left an outage that is still open; 0 if no traffic switch ends it in time. */
+    private boolean canLastUntil(Episode episode, double seconds) {
+        return episode.failures().stream()
+                .anyMatch(each -> each.from() + failures.get(each.hazard()).lasts().quantile(REPAIRED_SHARE) / NANOS > seconds);
+    }
+
+    /** Returns the time by which the last users have left an outage that is still open; 0 without a traffic switch. */
     private static double usersMovedSeconds(FailureOutcome outcome) {
         Trial trial = outcome.last().trial();
         boolean open = trial.away().stream().anyMatch(each -> Double.isInfinite(each.to()));
         return trial.pending().stream()
                 .filter(each -> open && each.kind() == DeadlineKind.TRAFFIC_SWITCH && !each.threatens())
                 .mapToDouble(each -> each.dueNanos() / NANOS)
-                .filter(each -> each < MAX_SWITCH_SECONDS)
                 .max()
                 .orElse(0);
     }
