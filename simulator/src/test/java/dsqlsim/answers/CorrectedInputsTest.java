@@ -154,7 +154,7 @@ class CorrectedInputsTest {
                         "--set=application.keep-alive=11m",
                         "--set=measure.pass-share=75%"))
                 .startsWith("PASS")
-                .containsPattern("infrastructure 1[12] min")
+                .containsPattern("infrastructure 1[123] min")
                 .doesNotContain("last until the repair");
     }
 

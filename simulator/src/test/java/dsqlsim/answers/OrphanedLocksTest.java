@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The row locks of a dead client withhold a PASS for as long as they can cause an outage. */
 @Tag("slow")
 class OrphanedLocksTest {
-    private static final String LOST_REGION = "--set=faults=[{at: 15.4s, region-outage: us-east-2}]";
+    private static final String LOST_REGION = "--set=faults=[{at: 15.2s, region-outage: us-east-2}]";
 
     @Test
     void assessFollowsTheLocksOfAForwardedSession() throws IOException {
@@ -31,7 +31,7 @@ class OrphanedLocksTest {
         assertThat(forwarded("--set=duration=125s"))
                 .startsWith("UNKNOWN")
                 .contains("the row locks of a dead client can block workload app", "aurora-global.forwarding-idle");
-        assertThat(forwarded("--set=duration=500s")).startsWith("FAIL").contains("aurora-global.forwarding-idle");
+        assertThat(forwarded("--set=duration=500s", "--set=workload.app.keys.space=300")).startsWith("FAIL").contains("aurora-global.forwarding-idle = 300s");
         assertThat(forwarded("--set=duration=125s", "--set=aurora-global.forwarding-idle=10s"))
                 .startsWith("PASS");
     }

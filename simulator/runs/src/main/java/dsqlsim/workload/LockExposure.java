@@ -45,8 +45,8 @@ final class LockExposure {
     private final boolean locksReads;
     private final double seconds;
 
-    /** The strongest mode of each locked row. Looked up, never iterated. */
-    private final Map<Integer, RowMode> locked = new HashMap<>();
+    /** The strongest mode of each locked row. */
+    private final Map<Integer, RowMode> locked = new HashMap<>(); // Looked up, never iterated.
 
     /** The locks are held for {@code seconds}. */
     LockExposure(List<FutureLoad> loads, List<OrphanedLocks> orphans, double seconds) {
