@@ -31,7 +31,9 @@ class OrphanedLocksTest {
         assertThat(forwarded("--set=duration=125s"))
                 .startsWith("UNKNOWN")
                 .contains("the row locks of a dead client can block workload app", "aurora-global.forwarding-idle");
-        assertThat(forwarded("--set=duration=500s", "--set=workload.app.keys.space=300")).startsWith("FAIL").contains("aurora-global.forwarding-idle = 300s");
+        assertThat(forwarded("--set=duration=500s", "--set=workload.app.keys.space=300"))
+                .startsWith("FAIL")
+                .contains("aurora-global.forwarding-idle = 300s");
         assertThat(forwarded("--set=duration=125s", "--set=aurora-global.forwarding-idle=10s"))
                 .startsWith("PASS");
     }

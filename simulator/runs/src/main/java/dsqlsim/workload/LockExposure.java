@@ -76,8 +76,8 @@ final class LockExposure {
 
     private boolean isEndangered(FutureLoad load, double toleratedShare, long lockTimeoutNanos) {
         WorkloadSpec spec = load.spec;
-        double attemptsNanos =
-                (double) Math.min(spec.timeoutNanos(), lockTimeoutNanos) * spec.retry().attempts();
+        double attemptsNanos = (double) Math.min(spec.timeoutNanos(), lockTimeoutNanos)
+                * spec.retry().attempts();
         double waitSeconds = Math.min(seconds, Math.min(attemptsNanos, (double) spec.deadlineNanos()) / 1e9);
         double waiting = 0;
         for (int kind = 0; kind < spec.transactions().size(); kind++) {
@@ -149,7 +149,9 @@ final class LockExposure {
             int index = plan.index(access);
             if (index < plan.newFrom) {
                 locked.merge(
-                        plan.rows[index], plan.verb(access).mode(), (one, other) -> one.compareTo(other) > 0 ? one : other);
+                        plan.rows[index],
+                        plan.verb(access).mode(),
+                        (one, other) -> one.compareTo(other) > 0 ? one : other);
             }
         }
     }

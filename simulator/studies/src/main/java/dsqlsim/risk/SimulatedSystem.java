@@ -196,7 +196,8 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
 
     private boolean canLastUntil(Episode episode, double seconds) {
         return episode.failures().stream()
-                .anyMatch(each -> each.from() + failures.get(each.hazard()).lasts().quantile(REPAIRED_SHARE) / NANOS > seconds);
+                .anyMatch(each ->
+                        each.from() + failures.get(each.hazard()).lasts().quantile(REPAIRED_SHARE) / NANOS > seconds);
     }
 
     /** Returns the time by which the last users have left an outage that is still open; 0 without a traffic switch. */

@@ -272,7 +272,9 @@ final class OutageWait {
                     .orphanTimeout()
                     .filter(each -> obstacle().isEmpty() || time.downtime().partial());
         }
-        double seconds = time.downtime().longest() == null ? time.seconds() : time.downtime().longest();
+        double seconds = time.downtime().longest() == null
+                ? time.seconds()
+                : time.downtime().longest();
         double end = time.from() + seconds;
         // Few requests may need the locked row, so the last of them can fail some time before its release.
         return Stream.of("engine.keepalive", "aurora-global.forwarding-idle")

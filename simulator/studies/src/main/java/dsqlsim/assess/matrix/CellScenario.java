@@ -137,7 +137,10 @@ public final class CellScenario {
         if (delayNanos > 0) {
             Scenario punctual = new CellRun(file.toString(), seed, target.style()).read();
             delay(file, "faults", index -> punctual.faults().get(index).atNanos() + delayNanos);
-            delay(file, "operations", index -> punctual.around().operations().get(index).atNanos() + delayNanos);
+            delay(
+                    file,
+                    "operations",
+                    index -> punctual.around().operations().get(index).atNanos() + delayNanos);
         }
         return new CellRun(file.toString(), seed, target.style());
     }
