@@ -223,7 +223,7 @@ class CorrectedInputsTest {
 
     @ParameterizedTest
     @Tag("long")
-    @ValueSource(strings = {"writes-behind-reads", "cause-of-a-lasting-miss"})
+    @ValueSource(strings = {"writes-behind-reads", "cause-of-a-lasting-miss", "slow-writer-of-a-crowd"})
     void theObjectiveDoesNotChangeTheCauseOfASlowServer(String name) throws Exception {
         new ObjectiveOnlyJudgesRowTest().checkStored("corrected/" + name);
     }
