@@ -44,6 +44,21 @@ class FoundSystemsTest {
         new RangeCoverageTest().checkStored("range-of-a-late-start");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"stall-before-the-end", "pause-since-a-fault"})
+    void aBriefStallHasItsFigure(String name) throws Exception {
+        new MetricOraclesTest().checkStored(name);
+    }
+
+    /** Both clients wait for a connection from 45 s, and are not yet late when the run ends. A longer run measures 13.1 s. */
+    @Test
+    void aRunThatEndsJustAfterAStallShowsNoMoreThanALongerOne() throws Exception {
+        String text = MetricOraclesTest.scenarioOf(
+                StoredSystem.read("stall-before-the-end").system());
+        assertThat(new LoggedRun(text).result.faults().get(0).downtime().seconds())
+                .isBetween(5.0, 13.2);
+    }
+
     @Test
     void aConnectionBreaksDuringACacheLookup() throws Exception {
         new NoSuccessWithoutPathTest().checkStored("cache-lookup");

@@ -184,6 +184,11 @@ public final class RunOutages {
                 .min()
                 .orElse(outage.from());
         long withinNanos = series(id).profile().withinNanos();
+        if (onset > outage.from()) {
+            // A request with long client work is overdue only some seconds after it has asked for a connection.
+            long asked = series(id).grid().firstUnservedFrom(outage.from());
+            onset = asked < onset - withinNanos && onset - asked <= RULES.lastingNanos() ? asked : onset;
+        }
         Period before = new Period(outage.from(), onset - withinNanos);
         boolean revealed = id.ofClients()
                 && before.nanos() > withinNanos

@@ -156,7 +156,8 @@ final class StallFinder {
         boolean fine = withinNanos < RULES.windowNanos() && marginNanos <= withinNanos / FINE_STEPS;
         long normalNanos = 0;
         List<Period> stalls = new ArrayList<>();
-        for (int i = 0; i < gaps.size() + (unfinished ? 1 : 0); i++) {
+        // After a failure, a request can be in its backoff or in the client's work when the run ends. No attempt is overdue then.
+        for (int i = 0; i < gaps.size() + (unfinished || current.hasFailure ? 1 : 0); i++) {
             SuccessGap gap = gap(i);
             long to = Math.min(gap.to, gap.endNanos);
             long injected = windows.last(gap.from);
@@ -174,7 +175,7 @@ final class StallFinder {
                     && !(slow.mayExplainGap(new Period(gap.from, to)) && isUsualWhenSlow(gap))) {
                 boolean sinceFault = injected >= Math.max(0, gap.startNanos - withinNanos)
                         && gap.from - injected < RULES.lastingNanos();
-                stalls.add(new Period(sinceFault ? injected : gap.from, i == gaps.size() ? FaultWindows.NEVER : to));
+                stalls.add(new Period(sinceFault ? injected : gap.from, i == gaps.size() && unfinished ? FaultWindows.NEVER : to));
             }
         }
         return stalls;
