@@ -60,6 +60,11 @@ class FoundSystemsTest {
     }
 
     @Test
+    void eachCardAndRowHasItsReason() throws Exception {
+        new OneFigurePerStateTest().checkStored("rerouted-twice", "workload-without-commits", "card-of-a-degradation");
+    }
+
+    @Test
     void aConnectionBreaksDuringACacheLookup() throws Exception {
         new NoSuccessWithoutPathTest().checkStored("cache-lookup");
     }

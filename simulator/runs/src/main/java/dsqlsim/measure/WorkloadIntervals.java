@@ -183,11 +183,12 @@ final class WorkloadIntervals {
         for (int first = 0, end; first < bounds.length; first = end) {
             end = nextBound(first);
             List<Integer> changes = new ArrayList<>();
-            // Several endpoints can lead to one region, and a switch between them is no change of route.
-            boolean moves = Long.bitCount(counts(first, end).servingRegions) > 1;
             for (int i = first + 1; i < end; i++) {
                 RequestSlice slice = slices.get(i);
-                boolean changed = slice.changed.get(workload) || (moves && slice.rerouted.get(workload));
+                int since = changes.isEmpty() ? first : changes.get(changes.size() - 1);
+                // Several endpoints can lead to one region, and a switch between them is no change of route.
+                boolean changed = slice.changed.get(workload)
+                        || (slice.rerouted.get(workload) && Long.bitCount(counts(since, end).servingRegions) > 1);
                 if (changed && slice.changesMembers == ofMembers) {
                     changes.add(i);
                 }
