@@ -47,6 +47,7 @@ class ReviewReportTest {
         List<DesignPart> design = List.of();
         List<StatedKey> keys = List.of();
         String instances;
+        String priceRegion = "us-east-1";
 
         /** The cell of a second row, 'Region lost'; null without one. */
         MatrixCell region;
@@ -98,14 +99,15 @@ class ReviewReportTest {
                     cost,
                     0.002,
                     rates.isEmpty() ? null : new BoundedFigure(12, 3, 40),
-                    List.of(new DecidingFact(fact, false, "60 s", List.of(failure), false, null, false, false)),
+                    List.of(new DecidingFact(fact, false, "60 s", List.of(failure), false, null, false, false, "routing.dns-ttl")),
                     design,
                     List.of(),
                     rates,
                     overwrites,
                     null,
                     instances,
-                    keys);
+                    keys,
+                    priceRegion);
             return new AssessmentResult(
                     AssessmentResult.FORMAT,
                     new ScenarioSource("ledger", null, "0", name + ".yaml"),
@@ -312,6 +314,29 @@ class ReviewReportTest {
     }
 
     @Test
+    void theFirstPageNamesTheRegionsOfThePrices() {
+        assertSays(review(today, cheap), "Costs are list prices of us-east-1, and");
+        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("different regions"));
+        cheap.priceRegion = "eu-west-1";
+        costly.priceRegion = null;
+
+        assertSays(
+                review(today, cheap, costly),
+                "list prices of different regions: us-east-1 and eu-west-1.",
+                "us-east-1 prices",
+                "eu-west-1 prices",
+                "stated price");
+    }
+
+    @Test
+    void aShareOfAllRunsOrNoneHasNoPercentage() {
+        assertThat(Stream.of(new int[] {2, 0}, new int[] {5, 0}, new int[] {2, 2}, new int[] {36, 36}))
+                .map(each -> new RunShare(each[0], each[1], 0.95, null).text())
+                .containsExactly(
+                        "not met in either run", "not met in any of 5 runs", "met in both runs", "met in all 36 runs");
+    }
+
+    @Test
     void theConditionsPrecedeTheTable() {
         cheap.attempts = 4;
         cheap.assumed = List.of("DNS TTL (60 s): missed in a run with 300 s");
@@ -320,7 +345,7 @@ class ReviewReportTest {
         assertSays(
                 review(today, cheap, costly),
                 "if the application retries conflicts (4 attempts).",
-                "DNS TTL (60 s)",
+                "DNS TTL (60 s, routing.dns-ttl)",
                 "no verdict in 'Region lost'",
                 "not tested");
         today.attempts = 4;

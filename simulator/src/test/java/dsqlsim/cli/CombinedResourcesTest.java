@@ -81,6 +81,9 @@ class CombinedResourcesTest {
                 Db: {Type: 'AWS::DSQL::Cluster', Properties: {MultiRegionProperties: {WitnessRegion: us-west-2, Clusters: [us-east-2]}}}
                 Check: {Type: 'AWS::Route53::HealthCheck', Properties: {HealthCheckConfig: {Type: TCP}}}
                 """);
+        if (String.join("", records).contains("!Ref Control")) {
+            text.append("Control: {Type: 'AWS::Route53::HealthCheck', Properties: {HealthCheckConfig: {Type: RECOVERY_CONTROL}}}\n");
+        }
         for (int i = 0; i < records.length; i++) {
             text.append("R%d: {Type: 'AWS::Route53::RecordSet', Properties: {Name: a.example.com, TTL: 5, %s}}\n"
                     .formatted(i, records[i].replace("SetIdentifier: ", "SetIdentifier: " + i + "-")));
@@ -123,6 +126,29 @@ class CombinedResourcesTest {
                 .doesNotContain("route53.checkers: 0");
         assertThat(weighted(dns("A", 1, 50, false), dns("A", 2, 50, false)).settings())
                 .contains("route53.checkers: 0");
+    }
+
+    @Test
+    void anAutomaticFailoverCannotRelyOnARoutingControl() throws IOException {
+        String control = "HealthCheckId: !Ref Control";
+        String first = dns("A", 1, 50, false) + control;
+        assertThat(weighted(first, dns("A", 2, 50, true)).messages()).contains("(unverified-standby)");
+        assertThat(weighted(first, dns("A", 2, 50, false) + control).messages())
+                .doesNotContain("(unverified-standby)");
+    }
+
+    @Test
+    void anUncheckedRecordMovesWithItsRegion() throws IOException {
+        Path own = Files.writeString(folder.resolve("own.yaml"), """
+                dsqlsim: 1
+                duration: 10s
+                topology: {architecture: dsql-multi-region, regions: [eu-west-1, eu-west-2]}
+                settings: {route53.unchecked: eu-west-1}
+                workload: [{region: eu-west-1, arrivals: 5/s, transactions: {writes: 1}, application: {standby: eu-west-2}}]
+                """);
+        String cluster =
+                "Db: {Type: 'AWS::DSQL::Cluster', Properties: {MultiRegionProperties: {WitnessRegion: us-west-2, Clusters: [us-east-2]}}}";
+        assertThat(run(cluster, "--into", own.toString()).text()).contains("route53.unchecked: us-east-1");
     }
 
     private static String instance(String name, String size, String more) {

@@ -1,6 +1,7 @@
 package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,6 +14,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -187,6 +189,34 @@ class DesignReviewTest {
                         .mapToObj(each -> "note-" + (char) each)
                         .toList());
         assertThat(Files.readString(folder.resolve("out/assessment.md"))).contains("6 machines of 8 vCPUs");
+    }
+
+    @Test
+    void aSelfManagedDesignShowsItsOperatorItsCostItemsAndWhyItStaysDown() throws IOException {
+        String server = """
+                dsqlsim: 1
+                topology: {architecture: self-managed, regions: [eu-west-1]}
+                settings: {measure.pass-share: 75%%, self-managed.standby: sync, self-managed.failover: automatic, %s}
+                workload: [{arrivals: 3/s, timeout: 5s, application: external, transactions: {writes: 1}}]
+                objectives: {zone: {rto: 90s}}
+                """;
+        Files.writeString(folder.resolve("slow.yaml"), server.formatted("operator.decision-time: 3m"));
+        Files.writeString(
+                folder.resolve("fast.yaml"),
+                server.formatted("self-managed.detect: 1m, self-managed.decide: 1m, self-managed.sync-strict: off"));
+        assess("@slow.yaml @fast.yaml --only zone --out @out");
+
+        String page = Files.readString(folder.resolve("out/review.md"));
+        assertThat(page)
+                .contains("| acts after 3 min | acts after 2 min |")
+                .containsOnlyOnce("No standby is left, and self-managed.sync-strict is on by default.");
+        double items = Pattern.compile("\\$([0-9.]+) for ")
+                .matcher(json("out/slow/assessment.json").get("assumptions").toString())
+                .results()
+                .mapToDouble(each -> Double.parseDouble(each.group(1)))
+                .sum();
+        assertThat(json("out/slow/assessment.json").at("/architectures/0/cost").asDouble())
+                .isCloseTo(items, within(0.03));
     }
 
     @Test

@@ -293,6 +293,10 @@ final class ReviewAnswer {
         if (!unequal.isEmpty()) {
             sentences.add("The designs face different faults in " + unequal + ".");
         }
+        List<String> priced = ReviewColumn.priceRegions(columns);
+        if (priced.size() > 1) {
+            sentences.add("The costs compare list prices of different regions: " + Words.listed(priced) + ".");
+        }
         List<String> untested = untestedObjectives(chosen);
         if (!untested.isEmpty()) {
             sentences.add("This review does not test the objectives for " + Words.listed(untested) + ".");
@@ -323,13 +327,13 @@ final class ReviewAnswer {
                 .toList();
     }
 
-    /** Returns the facts and timers on which a pass depends, each with its value. */
+    /** Returns the facts and timers on which a pass depends, each with its value and its setting. */
     private static List<String> assumedValues(ReviewColumn column) {
         Stream<String> facts = column.system().facts().stream()
-                .map(each -> each.name() + " (" + each.value() + ")")
                 .filter(fact -> column.cells().stream()
                         .flatMap(each -> each.assumed().stream())
-                        .anyMatch(each -> each.startsWith(fact)));
+                        .anyMatch(each -> each.startsWith(fact.name() + " (" + fact.value() + ")")))
+                .map(each -> each.name() + " (" + each.value() + (each.setting() == null ? "" : ", " + each.setting()) + ")");
         Stream<String> timers = column.result().margins().stream()
                 .filter(ParameterMargin::insidePlausibleRange)
                 .filter(margin -> column.cells().stream()

@@ -9,6 +9,7 @@ import dsqlsim.report.ReviewResult;
 import dsqlsim.words.FailureNames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -59,6 +60,15 @@ record ReviewColumn(String name, String folder, AssessmentResult result, Assesse
                         .distinct()
                         .count()
                 > 1;
+    }
+
+    /** Returns the regions whose list prices the designs use, each once. */
+    static List<String> priceRegions(List<ReviewColumn> columns) {
+        return columns.stream()
+                .map(each -> each.system.priceRegion())
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
     }
 
     /** Returns the name for use within a sentence. */

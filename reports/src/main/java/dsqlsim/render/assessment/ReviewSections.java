@@ -99,11 +99,13 @@ public final class ReviewSections {
     }
 
     private Section comparison(boolean oneLine) {
+        List<String> priced = ReviewColumn.priceRegions(columns);
         List<String> notes = new ArrayList<>(List.of(
                 "Each failure has its downtime (RTO) and its data loss (RPO). A PASS shows the worst run that met the"
                         + " objective. A FAIL can rest on two runs, so it may also miss its other limit.",
                 "Aborts and counts are those of the worst failure. Latency is measured in normal operation.",
-                "Costs are list prices, and omit the application, its standby and the migration."));
+                "Costs are list prices" + (priced.isEmpty() ? "" : " of " + Words.listed(priced))
+                        + ", and omit the application, its standby and the migration."));
         if (columns.stream().anyMatch(each -> MatrixLines.isScaled(each.cells()))) {
             notes.add("Some figures come from a scale model with a smaller load; --full simulates the real one.");
         }

@@ -143,11 +143,18 @@ final class ReviewTable {
         rows.add(new DesignRow(new ReportText("Database cost a month"), this::cost));
     }
 
-    /** The cost ranks the designs, so it comes with the instances that it bills. */
+    /** The cost ranks the designs, so it comes with the instances that it bills, and with the region of its prices if another design's differ. */
     private ReportText cost(ReviewColumn column) {
-        return lines(
-                new ReportText(Figures.value(column.system().cost(), "USD")),
-                Optional.ofNullable(column.system().billedInstances()).stream().toList());
+        AssessedArchitecture system = column.system();
+        List<String> further = new ArrayList<>();
+        if (system.billedInstances() != null) {
+            further.add(system.billedInstances());
+        }
+        if (system.cost() != null
+                && columns.stream().anyMatch(each -> !Objects.equals(each.system().priceRegion(), system.priceRegion()))) {
+            further.add(system.priceRegion() == null ? "stated price" : system.priceRegion() + " prices");
+        }
+        return lines(new ReportText(Figures.value(system.cost(), "USD")), further);
     }
 
     /** Returns the abort rates of the workload that has the highest one after a failure. */

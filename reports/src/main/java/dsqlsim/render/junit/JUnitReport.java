@@ -145,11 +145,8 @@ public final class JUnitReport {
         if (requirement.isMet()) {
             return new JUnitCase("requirements", requirement.name(), Ending.PASSED, "met", "");
         }
-        String first = requirement.unmet().get(0);
-        int others = requirement.unmet().size() - 1;
-        String message = others == 0 ? first : first + ", and " + others + " more";
         String detail = String.join("\n", requirement.unmet());
-        return new JUnitCase("requirements", requirement.name(), Ending.FAILED, message, detail);
+        return new JUnitCase("requirements", requirement.name(), Ending.FAILED, requirement.firstUnmet(), detail);
     }
 
     /** All cases are of the first replication; another may have failed. */

@@ -8,8 +8,7 @@ public final class QuotaUse {
     private double connections;
     private long backlogNanos;
     private long startUpEndNanos;
-    private long firstOmittedRefusalNanos = -1;
-    private long lastOmittedRefusalNanos = -1;
+    private long omittedRefusalsNanos;
 
     /** Sets the time until which the pools fill for the first time. Until then, the burst allowance counts only if it is exhausted. */
     public void endStartUpAt(long nanos) {
@@ -22,17 +21,14 @@ public final class QuotaUse {
         connections = Math.max(connections, open);
     }
 
-    /** Notes a connection that a real server could refuse, because abandoned sessions hold its free slots. */
-    public void noteOmittedRefusal(long nowNanos) {
-        if (firstOmittedRefusalNanos < 0) {
-            firstOmittedRefusalNanos = nowNanos;
-        }
-        lastOmittedRefusalNanos = nowNanos;
+    /** Adds a time in which a real server could refuse connections, because abandoned sessions hold its free slots. */
+    public void addOmittedRefusals(long nanos) {
+        omittedRefusalsNanos += nanos;
     }
 
-    /** Returns the time from the first to the last such connection; 0 if there were fewer than two. */
+    /** Returns the total time in which a real server could refuse connections that the model accepted. */
     public long omittedRefusalsNanos() {
-        return lastOmittedRefusalNanos - firstOmittedRefusalNanos;
+        return omittedRefusalsNanos;
     }
 
     /** Notes the rest of a burst allowance before a connection takes its part. It includes any deficit from the start-up. */

@@ -290,6 +290,7 @@ public record AssessmentResult(
      * @param assumedProcessors the vCPUs of each instance, if the cost depends on them and the file states none; otherwise left out
      * @param billedInstances the number and size of the instances in the cost; left out for DSQL, and up to 0.12.0
      * @param furtherKeys the stated keys of the system that no other field holds; left out up to 0.12.0
+     * @param priceRegion the region whose list price applies to the largest item of the cost; left out if the file states that price, and up to 0.12.0
      */
     @JsonPropertyOrder({
         "name",
@@ -309,7 +310,8 @@ public record AssessmentResult(
         "overwrites-updates",
         "assumed-vcpus",
         "billed-instances",
-        "further-keys"
+        "further-keys",
+        "price-region"
     })
     public record AssessedArchitecture(
             @JsonProperty(required = true) String name,
@@ -342,7 +344,10 @@ public record AssessmentResult(
             String billedInstances,
 
             @JsonProperty("further-keys") @JsonInclude(JsonInclude.Include.NON_EMPTY)
-            List<StatedKey> furtherKeys) {
+            List<StatedKey> furtherKeys,
+
+            @JsonProperty("price-region") @JsonInclude(JsonInclude.Include.NON_NULL)
+            String priceRegion) {
         public AssessedArchitecture {
             regions = Frozen.list(regions);
             changes = Frozen.list(changes);
@@ -380,7 +385,8 @@ public record AssessmentResult(
                     overwritesUpdates,
                     assumedProcessors,
                     billedInstances,
-                    furtherKeys);
+                    furtherKeys,
+                    priceRegion);
         }
     }
 
@@ -423,6 +429,7 @@ public record AssessmentResult(
      * @param parameter the id of a timer of the database; left out for other facts
      * @param published true if the value is a default that has a published source; left out otherwise
      * @param affectsRpo true if the data at risk depends on the value; left out otherwise
+     * @param setting the setting that states the value; left out for a timer of the database, for a key of a workload, and up to 0.12.0
      */
     public record DecidingFact(
             @JsonProperty(required = true) String name,
@@ -434,7 +441,9 @@ public record AssessmentResult(
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean published,
 
             @JsonProperty("affects-rpo") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-            boolean affectsRpo) {
+            boolean affectsRpo,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) String setting) {
         /** The name of the time until an operator acts. */
         public static final String OPERATOR_TIME = "operator's time";
 

@@ -3,6 +3,7 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The cost of one month at list prices.
@@ -41,15 +42,16 @@ public record CostEstimate(
         return sum;
     }
 
+    /** Returns the region whose list price applies to the largest item; empty if the scenario sets that price. */
+    public static Optional<String> priceRegion(List<Item> bill) {
+        return bill.stream()
+                .reduce((largest, next) -> next.amount() > largest.amount() ? next : largest)
+                .map(Item::priceRegion);
+    }
+
     /** Names the prices, such as {@code us-east-1 list prices}. The region of the largest item stands for all. */
     public String priceBasis() {
-        Item largest = null;
-        for (Item each : items) {
-            if (largest == null || each.amount() > largest.amount()) {
-                largest = each;
-            }
-        }
-        return (largest == null || largest.priceRegion() == null ? "" : largest.priceRegion() + " ") + "list prices"
+        return priceRegion(items).map(each -> each + " ").orElse("") + "list prices"
                 + (assumedAmount() > 0.05 * total ? " and an assumed price for backups" : "")
                 + (Boolean.FALSE.equals(backupPlan) ? ", no backup plan" : "");
     }

@@ -14,6 +14,11 @@ public record Requirement(String name, List<String> unmet, boolean judgesSystem)
         unmet = Frozen.list(unmet);
     }
 
+    /** Returns the first line of {@link #unmet} and the number of the others. The requirement must be unmet. */
+    public String firstUnmet() {
+        return unmet.get(0) + (unmet.size() > 1 ? ", and " + (unmet.size() - 1) + " more" : "");
+    }
+
     /** True if nothing speaks against it. */
     public boolean isMet() {
         return unmet.isEmpty();

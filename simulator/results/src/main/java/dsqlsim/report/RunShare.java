@@ -40,8 +40,14 @@ public record RunShare(
         if (runs == 1) {
             return "1 run";
         }
-        return (marginal() ? MARGINAL + ": " : "") + "met in " + met + " of " + Figures.counted(runs, "run") + ", "
-                + 100 * met / runs + " %";
+        String prefix = marginal() ? MARGINAL + ": " : "";
+        if (met == 0) {
+            return prefix + "not met in " + (runs == 2 ? "either run" : "any of " + Figures.counted(runs, "run"));
+        }
+        if (met == runs) {
+            return prefix + "met in " + (runs == 2 ? "both runs" : "all " + Figures.counted(runs, "run"));
+        }
+        return prefix + "met in " + met + " of " + Figures.counted(runs, "run") + ", " + 100 * met / runs + " %";
     }
 
     /** Returns sentences that say what a pass proves. A failure that misses three times as often as tolerated passes less than once in 20. */

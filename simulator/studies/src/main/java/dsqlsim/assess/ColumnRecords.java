@@ -18,6 +18,7 @@ import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.RetriedOutcomes;
 import dsqlsim.report.AssessmentResult.TransactionType;
+import dsqlsim.report.CostEstimate;
 import dsqlsim.report.EffectDetail;
 import dsqlsim.report.EffectDetail.RareMiss;
 import dsqlsim.report.EffectDetail.RunExtremes;
@@ -230,7 +231,8 @@ record ColumnRecords(Trials trials) {
                 system.is(Family.ACTIVE_ACTIVE),
                 BilledInstances.assumedProcessors(normal.bill()).orElse(null),
                 BilledInstances.of(normal.bill()).orElse(null),
-                FurtherKeys.of(system.scenario()));
+                FurtherKeys.of(system.scenario()),
+                CostEstimate.priceRegion(normal.bill()).orElse(null));
     }
 
     static Verdict worst(List<MatrixCell> column) {

@@ -3,6 +3,7 @@ package dsqlsim.assess;
 import dsqlsim.assess.matrix.CellMeasurement.NormalOperation;
 import dsqlsim.report.CostEstimate.Item;
 import dsqlsim.text.Figures;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,12 +12,20 @@ import java.util.Optional;
 final class CostItems {
     private CostItems() {}
 
-    /** Returns a sentence with every item of at least one dollar; empty without such an item. */
+    /** Returns a sentence with every item of at least one dollar, and the sum of the others; empty without such an item. */
     static Optional<String> sentence(String subject, NormalOperation normal) {
-        List<String> items = normal.bill().stream()
-                .filter(each -> each.amount() >= 1)
-                .map(each -> Figures.value(each.amount(), "USD") + " for " + each.name() + " (" + each.from() + ")")
-                .toList();
+        long totalCents = Math.round(100 * normal.bill().stream().mapToDouble(Item::amount).sum());
+        long restCents = totalCents;
+        List<String> items = new ArrayList<>();
+        for (Item each : normal.bill()) {
+            if (each.amount() >= 1) {
+                long cents = Math.round(100 * each.amount());
+                items.add(dollars(cents) + " for " + each.name() + " (" + each.from() + ")");
+                restCents -= cents;
+            }
+        }
+        // Rounding alone can leave half a cent for each item.
+        String rest = 2 * restCents > items.size() ? "; " + dollars(restCents) + " for smaller items" : "";
         List<String> regions = normal.bill().stream()
                 .map(Item::priceRegion)
                 .filter(Objects::nonNull)
@@ -25,7 +34,12 @@ final class CostItems {
         String prices = regions.isEmpty() ? "" : " The list prices are those of " + String.join(" and ", regions) + ".";
         return items.isEmpty()
                 ? Optional.empty()
-                : Optional.of("The monthly cost of " + subject + " has these items: " + String.join("; ", items) + "."
-                        + prices);
+                : Optional.of("The monthly cost of " + subject + " has these items: " + String.join("; ", items) + rest
+                        + "." + prices);
+    }
+
+    /** Keeps the cents of any amount, so that the items add up to the cost. */
+    private static String dollars(long cents) {
+        return "$" + Figures.count(cents / 100) + (cents % 100 < 10 ? ".0" : ".") + cents % 100;
     }
 }

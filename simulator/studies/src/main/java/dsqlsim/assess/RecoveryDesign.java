@@ -117,14 +117,11 @@ final class RecoveryDesign {
                     "An alarm in " + each.region() + " watches " + each.watches() + ". " + action);
         }
         if (monitors.isEmpty()) {
-            // A self-managed system has several times, which its facts list.
-            String time = system.architecture().selfOperated()
-                    ? ""
-                    : " after " + Figures.duration(OperatorPolicy.decisionNanos(system.scenario(), false) / 1e9);
+            String time = " after " + Figures.duration(OperatorPolicy.outageDecisionNanos(system.scenario()) / 1e9);
             add(
                     "operator",
                     home,
-                    time.isEmpty() ? "no alarm stated" : "acts" + time,
+                    "acts" + time,
                     "The file states no alarm. An operator is assumed to order each manual step" + time + ".");
         }
     }

@@ -152,6 +152,14 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
         return statedNanos(scenario, mistake).orElse(patience(scenario));
     }
 
+    /** Returns the time from an outage to the operator's order. The parts of a self-managed operator's time come first if any is stated. */
+    public static long outageDecisionNanos(Scenario scenario) {
+        if (!scenario.topology().design().selfOperated()) {
+            return decisionNanos(scenario, false);
+        }
+        return selfManagedNanos(scenario).or(() -> statedNanos(scenario, false)).orElse(sumOfParts(scenario.settings()));
+    }
+
     /** Returns the system of a scenario without its faults. The operator stays as slow as in the responses to those faults. */
     public static Scenario withoutFaults(Scenario scenario) {
         return withStatedTime(scenario).without(List.of()).toBuilder()

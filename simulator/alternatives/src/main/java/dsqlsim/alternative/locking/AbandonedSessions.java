@@ -14,6 +14,9 @@ final class AbandonedSessions {
     /** For each blocking transaction or schema change, the latest times at which its abandoned waiters reach their lock timeout. */
     private final Map<Object, PriorityQueue<Long>> byBlocker = new LinkedHashMap<>();
 
+    /** The time of the last connection that the present abandoned sessions could have excluded; -1 without one. */
+    private long lastRefusalNanos = -1;
+
     AbandonedSessions(Instance instance) {
         this.instance = instance;
     }
@@ -23,6 +26,9 @@ final class AbandonedSessions {
         Object blocker = blocker(session);
         if (blocker == null || Double.isInfinite(instance.config.maxConnections)) {
             return;
+        }
+        if (count() == 0) {
+            lastRefusalNanos = -1;
         }
         PriorityQueue<Long> behind = byBlocker.remove(session);
         PriorityQueue<Long> waiters = byBlocker.computeIfAbsent(blocker, key -> new PriorityQueue<>());
@@ -35,6 +41,13 @@ final class AbandonedSessions {
         } else if (waiters.isEmpty()) {
             byBlocker.remove(blocker);
         }
+    }
+
+    /** Notes a connection that a real server could refuse. Returns the nanoseconds since the previous one of the same backlog, or 0. */
+    long noteRefusal() {
+        long nanos = lastRefusalNanos < 0 ? 0 : instance.now() - lastRefusalNanos;
+        lastRefusalNanos = instance.now();
+        return nanos;
     }
 
     /** Returns null if the session does not wait. A commit blocks its own session. */

@@ -243,7 +243,7 @@ public abstract class Instance extends Node implements LockingDatabase {
             return null;
         }
         if (sessions.size() + abandoned.count() >= config.maxConnections) {
-            world.quotas().noteOmittedRefusal(world.now());
+            world.quotas().addOmittedRefusals(abandoned.noteRefusal());
         }
         SqlSession session = new SqlSession(this, connection, peer, origin);
         sessions.add(session);

@@ -52,7 +52,8 @@ final class DnsFailover {
             signals.put(record, own);
         }
         records.keySet().stream().filter(this::isActive).forEach(this::requireDetection);
-        boolean operated = !obstacles.isEmpty() && obstacles.keySet().stream().allMatch(this::isOperated);
+        // No operator turns a standby on if a region fails over automatically.
+        boolean operated = activeRegions().stream().allMatch(each -> obstacles.containsKey(each) && isOperated(each));
         records.keySet().stream()
                 .filter(each -> !each.get("failover").is("PRIMARY") && weights.size() > 1)
                 .filter(each -> records.keySet().stream()

@@ -86,6 +86,9 @@ final class ScenarioMerge {
         }
         Stream.of("faults", "operations", "monitoring", "cache", "clocks", "expect", "sweep")
                 .forEach(each -> moves.rename(file, each));
+        if (file.get("settings") instanceof YamlMap own) {
+            moves.rename(own, "route53.unchecked");
+        }
         topology();
         List<YamlMap> workloads = file.list("workload").maps();
         for (int i = 0; i < workloads.size(); i++) {

@@ -98,6 +98,22 @@ class OmittedOutagesTest {
                 """.formatted(fault), override)).isEqualTo(expected);
     }
 
+    /** Each stall fills the server for about 6 s. No session is abandoned between them. */
+    @ParameterizedTest
+    @CsvSource({"60, MET", "75, UNKNOWN"})
+    void theTimeBetweenTwoBacklogsIsNotInDoubt(int percent, Verdict expected) throws InvalidScenario {
+        assertThat(verdict("""
+                dsqlsim: 1
+                duration: 100s
+                repeat: 20
+                topology: {architecture: aurora-multi-az}
+                settings: {engine.max-connections: 100}
+                workload: [{arrivals: 20/s, timeout: 500ms, retry: none, connections: {pool: 20}, transactions: {writes: 1}}]
+                faults: [{at: 10s, for: 10s, every: 60s, count: 2, disk: {role: storage, stall: true}}]
+                expect: [availability > %d%%]
+                """.formatted(percent), "seed=1")).isEqualTo(expected);
+    }
+
     /** A paused application keeps its row locks. */
     @ParameterizedTest
     @CsvSource({"engine.max-connections=100, UNKNOWN", "engine.max-connections=5000, MET"})

@@ -333,7 +333,8 @@ public record RowTrial(
                                 fact.isTimer() ? fact.input().id() : null,
                                 fact.isPublished(row.worst().system().settings()),
                                 (all.containsKey(key) && all.get(key).affectsRpo())
-                                        || (fact.input() != null && fact.input().part() == ObjectivePart.RPO)));
+                                        || (fact.input() != null && fact.input().part() == ObjectivePart.RPO),
+                                fact.isTimer() ? null : fact.parameter()));
             }
         }
         return List.copyOf(all.values());

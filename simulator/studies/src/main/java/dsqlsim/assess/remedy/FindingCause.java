@@ -30,6 +30,7 @@ import java.util.Optional;
 public record FindingCause(String kind, String title) {
     public static final String CONTENTION = "contention";
     private static final String UNCONFIRMED = "unconfirmed";
+    private static final String SYNC_STRICT = "self-managed.sync-strict";
 
     /** Returns what the run recorded for a symptom without a successful experiment. */
     public static FindingCause measured(Symptom symptom) {
@@ -148,6 +149,10 @@ public record FindingCause(String kind, String title) {
         recorded(worst)
                 .filter(each -> !worst.awaitedSetting().isEmpty() && !title.contains(each.title))
                 .ifPresent(each -> sentences.add(each.title + "."));
+        if (worst.awaitedSetting().equals(SYNC_STRICT)) {
+            sentences.add("No standby is left, and " + SYNC_STRICT + " is on"
+                    + (worst.system().settings().overridden(SYNC_STRICT) ? "." : " by default."));
+        }
         if (worst.lacksApplicationStandby() && (worst.lostOnlyRegion() || kind.equals(UNCONFIRMED))) {
             sentences.add("The application has no standby in another region.");
         }

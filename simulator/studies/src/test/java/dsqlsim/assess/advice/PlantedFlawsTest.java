@@ -163,7 +163,7 @@ class PlantedFlawsTest {
                 AssessmentReport.brief(result.recommendation().cells().get(0)).replaceFirst("[:;].*|\\. .*", "");
 
         assertThat(AssessmentReport.markdown(result))
-                .contains("on RDS Multi-AZ", "**met:** " + back.replace("back in ", ""), "$230 for storage")
+                .contains("on RDS Multi-AZ", "**met:** " + back.replace("back in ", ""), "$230.00 for storage")
                 .doesNotContainPattern("(service is|fixes it[^;|]*;) back in \\d")
                 .doesNotContain("no reader");
     }
