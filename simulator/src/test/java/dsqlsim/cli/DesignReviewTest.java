@@ -210,10 +210,10 @@ class DesignReviewTest {
         assertThat(page)
                 .contains("| acts after 3 min | acts after 2 min |")
                 .containsOnlyOnce("No standby is left, and self-managed.sync-strict is on by default.");
-        double items = Pattern.compile("\\$([0-9.]+) for ")
+        double items = Pattern.compile("\\$([0-9.,]+) for ")
                 .matcher(json("out/slow/assessment.json").get("assumptions").toString())
                 .results()
-                .mapToDouble(each -> Double.parseDouble(each.group(1)))
+                .mapToDouble(each -> Double.parseDouble(each.group(1).replace(",", "")))
                 .sum();
         assertThat(json("out/slow/assessment.json").at("/architectures/0/cost").asDouble())
                 .isCloseTo(items, within(0.03));

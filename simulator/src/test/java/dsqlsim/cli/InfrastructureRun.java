@@ -21,7 +21,7 @@ record InfrastructureRun(int status, String text, String messages) {
                     + "|application[.](health-check|keep-alive)|backup[.]start-window"
                     + "|aurora-global[.](headless|db-rpo|db-rpo-in|write-forwarding)|engine[.](capacity|max-connections)|routing[.]dns-ttl"
                     + "|backup[.](every|retention|copy-to|point-in-time|point-in-time-window)|cost[.](acu-least-global|aurora-io-price)"
-                    + "|route53[.](interval|failure-threshold|probe|checkers)";
+                    + "|route53[.](interval|failure-threshold|probe|checkers|unchecked)";
 
     static InfrastructureRun of(Object... arguments) {
         StringWriter out = new StringWriter();

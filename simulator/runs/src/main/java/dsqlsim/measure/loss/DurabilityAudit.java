@@ -50,6 +50,9 @@ public final class DurabilityAudit {
     /** The last fault that began while a working copy of the data existed, unless it is mild; -1 if there is none. */
     private int lastWithCopy = -1;
 
+    /** For each fault, the last audit of its recovery before another fault began; null without one. */
+    private final Audited[] atRecovery;
+
     private long examined;
     private long acknowledged;
 
@@ -57,6 +60,7 @@ public final class DurabilityAudit {
         this.survivors = survivors;
         byFault = new Loss[faults];
         lasts = new boolean[faults];
+        atRecovery = new Audited[faults];
         for (int i = 0; i < faults; i++) {
             byFault[i] = new Loss();
         }
@@ -123,7 +127,11 @@ public final class DurabilityAudit {
     /** Audits all that is kept, now. */
     public void recovered(int fault) {
         recovering = byFault[fault].isMild() ? current : byFault[fault];
-        recovering.unavailable(auditAll(recovering).unavailable);
+        Audited audited = auditAll(recovering);
+        recovering.unavailable(audited.unavailable);
+        if (current == byFault[fault]) {
+            atRecovery[fault] = audited;
+        }
         recovering = null;
     }
 
@@ -134,7 +142,7 @@ public final class DurabilityAudit {
 
     /**
      * Ends the run. Unavailable data is charged to the fault that took the last working copy, if it lasts. Otherwise it is charged to the
-     * fault {@code unrecovered}, or to the last that lasts if that is -1.
+     * first lasting fault at whose recovery it was already unavailable, else to the fault {@code unrecovered}, or to the last that lasts if that is -1.
      */
     public void finish(int unrecovered) {
         Audited audited = auditAll(current);
@@ -148,6 +156,14 @@ public final class DurabilityAudit {
         }
         lasting = unrecovered < 0 ? lasting : byFault[unrecovered];
         boolean working = survivors.hasWorkingCopy().orElse(audited.present > 0 || audited.unavailable == 0);
+        for (int fault = 0; working && fault < byFault.length; fault++) {
+            if (lasts[fault]
+                    && atRecovery[fault] != null
+                    && atRecovery[fault].lacksTheSame(audited)
+                    && byFault[fault].injectedAt() < lasting.injectedAt()) {
+                lasting = byFault[fault];
+            }
+        }
         if (!working && lastWithCopy >= 0 && lasts[lastWithCopy]) {
             lasting = byFault[lastWithCopy];
         }
@@ -163,6 +179,10 @@ public final class DurabilityAudit {
         long present;
         long unavailable;
         long earliestUnavailable = Long.MAX_VALUE;
+
+        boolean lacksTheSame(Audited other) {
+            return unavailable > 0 && unavailable == other.unavailable && earliestUnavailable == other.earliestUnavailable;
+        }
 
         void add(Found found, long acknowledgedAt) {
             if (found == Found.PRESENT) {
