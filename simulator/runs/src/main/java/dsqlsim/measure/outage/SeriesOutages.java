@@ -71,7 +71,7 @@ record SeriesOutages(
         List<ServiceOutage> outages = new ArrayList<>();
         for (ServiceOutage each : bridged(sorted(all), stalled.grid(), stalled.windows())) {
             outages.addAll(
-                    transactions.isEmpty() ? List.of(each) : new ConnectionDemand(stalled, transactions).needed(each));
+                    transactions.isEmpty() ? List.of(each) : new NeededConnections(stalled, transactions).needed(each));
         }
         UnservedTime time = new UnservedTime(stalled, stalls, List.of());
         outages.replaceAll(

@@ -13,7 +13,7 @@ import java.util.List;
  * @param profile the connection attempts of the region
  * @param transactions the outages of the region's reads and writes
  */
-record ConnectionDemand(ServiceProfile profile, List<SeriesOutages> transactions) {
+record NeededConnections(ServiceProfile profile, List<SeriesOutages> transactions) {
     /** Returns the parts of an outage that count, in order. A quiet time between two faults divides it. */
     List<ServiceOutage> needed(ServiceOutage outage) {
         FaultWindows windows = profile.windows();
