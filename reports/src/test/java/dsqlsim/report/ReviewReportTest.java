@@ -99,7 +99,8 @@ class ReviewReportTest {
                     cost,
                     0.002,
                     rates.isEmpty() ? null : new BoundedFigure(12, 3, 40),
-                    List.of(new DecidingFact(fact, false, "60 s", List.of(failure), false, null, false, false, "routing.dns-ttl")),
+                    List.of(new DecidingFact(
+                            fact, false, "60 s", List.of(failure), false, null, false, false, "routing.dns-ttl")),
                     design,
                     List.of(),
                     rates,

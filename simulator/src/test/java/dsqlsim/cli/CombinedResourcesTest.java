@@ -82,7 +82,8 @@ class CombinedResourcesTest {
                 Check: {Type: 'AWS::Route53::HealthCheck', Properties: {HealthCheckConfig: {Type: TCP}}}
                 """);
         if (String.join("", records).contains("!Ref Control")) {
-            text.append("Control: {Type: 'AWS::Route53::HealthCheck', Properties: {HealthCheckConfig: {Type: RECOVERY_CONTROL}}}\n");
+            text.append(
+                    "Control: {Type: 'AWS::Route53::HealthCheck', Properties: {HealthCheckConfig: {Type: RECOVERY_CONTROL}}}\n");
         }
         for (int i = 0; i < records.length; i++) {
             text.append("R%d: {Type: 'AWS::Route53::RecordSet', Properties: {Name: a.example.com, TTL: 5, %s}}\n"
@@ -133,8 +134,7 @@ class CombinedResourcesTest {
         String control = "HealthCheckId: !Ref Control";
         String first = dns("A", 1, 50, false) + control;
         assertThat(weighted(first, dns("A", 2, 50, true)).messages()).contains("(unverified-standby)");
-        assertThat(weighted(first, dns("A", 2, 50, false) + control).messages())
-                .doesNotContain("(unverified-standby)");
+        assertThat(weighted(first, dns("A", 2, 50, false) + control).messages()).doesNotContain("(unverified-standby)");
     }
 
     @Test

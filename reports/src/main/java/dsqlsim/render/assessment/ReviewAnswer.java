@@ -333,7 +333,8 @@ final class ReviewAnswer {
                 .filter(fact -> column.cells().stream()
                         .flatMap(each -> each.assumed().stream())
                         .anyMatch(each -> each.startsWith(fact.name() + " (" + fact.value() + ")")))
-                .map(each -> each.name() + " (" + each.value() + (each.setting() == null ? "" : ", " + each.setting()) + ")");
+                .map(each -> each.name() + " (" + each.value() + (each.setting() == null ? "" : ", " + each.setting())
+                        + ")");
         Stream<String> timers = column.result().margins().stream()
                 .filter(ParameterMargin::insidePlausibleRange)
                 .filter(margin -> column.cells().stream()

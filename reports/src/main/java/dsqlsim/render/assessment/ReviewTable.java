@@ -151,7 +151,8 @@ final class ReviewTable {
             further.add(system.billedInstances());
         }
         if (system.cost() != null
-                && columns.stream().anyMatch(each -> !Objects.equals(each.system().priceRegion(), system.priceRegion()))) {
+                && columns.stream()
+                        .anyMatch(each -> !Objects.equals(each.system().priceRegion(), system.priceRegion()))) {
             further.add(system.priceRegion() == null ? "stated price" : system.priceRegion() + " prices");
         }
         return lines(new ReportText(Figures.value(system.cost(), "USD")), further);

@@ -14,7 +14,8 @@ final class CostItems {
 
     /** Returns a sentence with every item of at least one dollar, and the sum of the others; empty without such an item. */
     static Optional<String> sentence(String subject, NormalOperation normal) {
-        long totalCents = Math.round(100 * normal.bill().stream().mapToDouble(Item::amount).sum());
+        long totalCents = Math.round(
+                100 * normal.bill().stream().mapToDouble(Item::amount).sum());
         long restCents = totalCents;
         List<String> items = new ArrayList<>();
         for (Item each : normal.bill()) {

@@ -157,7 +157,9 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
         if (!scenario.topology().design().selfOperated()) {
             return decisionNanos(scenario, false);
         }
-        return selfManagedNanos(scenario).or(() -> statedNanos(scenario, false)).orElse(sumOfParts(scenario.settings()));
+        return selfManagedNanos(scenario)
+                .or(() -> statedNanos(scenario, false))
+                .orElse(sumOfParts(scenario.settings()));
     }
 
     /** Returns the system of a scenario without its faults. The operator stays as slow as in the responses to those faults. */

@@ -181,7 +181,9 @@ public final class DurabilityAudit {
         long earliestUnavailable = Long.MAX_VALUE;
 
         boolean lacksTheSame(Audited other) {
-            return unavailable > 0 && unavailable == other.unavailable && earliestUnavailable == other.earliestUnavailable;
+            return unavailable > 0
+                    && unavailable == other.unavailable
+                    && earliestUnavailable == other.earliestUnavailable;
         }
 
         void add(Found found, long acknowledgedAt) {

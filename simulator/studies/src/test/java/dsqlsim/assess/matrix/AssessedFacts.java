@@ -26,7 +26,15 @@ public final class AssessedFacts {
         return Stream.of(rows)
                 .flatMap(row -> UserFact.behind(Assessments.firstTarget(system, row)).stream()
                         .map(each -> new DecidingFact(
-                                each.name(), each.stated(), each.value(), List.of(row), false, null, false, false, null)))
+                                each.name(),
+                                each.stated(),
+                                each.value(),
+                                List.of(row),
+                                false,
+                                null,
+                                false,
+                                false,
+                                null)))
                 .toList();
     }
 

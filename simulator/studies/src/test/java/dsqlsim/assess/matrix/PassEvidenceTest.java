@@ -196,6 +196,7 @@ class PassEvidenceTest {
 
         assertThat(zone.needs()).noneMatch(each -> each.contains("reader"));
         assertThat(RowTrial.facts(List.of(zone)))
-                .contains(new DecidingFact("readers", true, "1 reader", List.of("zone"), false, null, false, false, "aurora.readers"));
+                .contains(new DecidingFact(
+                        "readers", true, "1 reader", List.of("zone"), false, null, false, false, "aurora.readers"));
     }
 }
