@@ -49,7 +49,7 @@ public final class ComparableDesigns {
 
     private static Map<String, String> terms(SystemFile system) {
         Map<String, String> terms = new LinkedHashMap<>();
-        List<String> names = system.allFailures().stream().map(FailureRow::name).toList();
+        List<String> names = system.rowNames();
         for (FailureRow row : system.failures()) {
             boolean shadows = names.contains(row.name() + FailureNames.STANDARD);
             String title = shadows ? row.name() : FailureNames.of(row.name());

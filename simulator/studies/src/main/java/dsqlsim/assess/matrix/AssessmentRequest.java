@@ -86,7 +86,7 @@ public record AssessmentRequest(
 
     private Optional<String> unknownRow(List<SystemFile> systems) {
         List<String> known =
-                systems.get(0).allFailures().stream().map(FailureRow::name).toList();
+                systems.get(0).rowNames();
         return only.stream()
                 .filter(each -> !known.contains(each))
                 .findFirst()
@@ -109,7 +109,7 @@ public record AssessmentRequest(
 
     /** Returns the names of all rows of the file's own system. */
     public List<String> rows() {
-        return SystemFile.of(this).allFailures().stream().map(FailureRow::name).toList();
+        return SystemFile.of(this).rowNames();
     }
 
     /** Returns this request without the rows of {@link #only} that the system lacks, unless it lacks all of them. */

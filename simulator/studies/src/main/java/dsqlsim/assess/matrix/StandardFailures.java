@@ -1,5 +1,6 @@
 package dsqlsim.assess.matrix;
 
+import java.util.function.Predicate;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.matrix.FailureTarget.RunStyle;
 import dsqlsim.compare.Objectives;
@@ -54,7 +55,23 @@ public final class StandardFailures {
     private final TargetWriter writer;
     private final List<FailureRow> rows = new ArrayList<>();
 
-    StandardFailures(SystemFile system) {
+    /** Tells whether a fault can affect the system. The real test builds a simulation for each place. */
+    private final Predicate<Fault> canAffect;
+
+    static List<FailureRow> of(SystemFile system) {
+        return new StandardFailures(
+                        system, fault -> !ShortRun.cannotAffect(fault, system.scenario(), system.architecture()))
+                .all();
+    }
+
+    /** Returns the names of the rows. They do not depend on the effect of their targets, so no simulation is built. */
+    static List<String> names(SystemFile system) {
+        return new StandardFailures(system, fault -> true)
+                .all().stream().map(FailureRow::name).toList();
+    }
+
+    private StandardFailures(SystemFile system, Predicate<Fault> canAffect) {
+        this.canAffect = canAffect;
         this.system = system;
         this.places = system.scenario().topology().places();
         this.home = system.regions().get(0);
@@ -62,7 +79,7 @@ public final class StandardFailures {
         this.atNanos = writer.atNanos;
     }
 
-    List<FailureRow> all() {
+    private List<FailureRow> all() {
         EverydayFailures everyday = new EverydayFailures(system, writer, writerRole());
         addInstance();
         addEveryday(EverydayFailures.RESTART, Disruption.INFRASTRUCTURE, everyday.restarts());
@@ -94,7 +111,7 @@ public final class StandardFailures {
 
     /** Returns the error for an objective that names no row of a system, such as a failback in one region. */
     public static Optional<String> unusedObjective(SystemFile system) {
-        List<String> names = system.allFailures().stream().map(FailureRow::name).toList();
+        List<String> names = names(system);
         return system.scenario().failureObjectives().stream()
                 .filter(each -> !names.contains(each.failure()) && !names.contains(each.failure() + STANDARD))
                 .findFirst()
@@ -143,7 +160,7 @@ public final class StandardFailures {
             Fault parsed = writer.parsed(fault);
             FailureTarget target = writer.target(label, fault);
             all.add(target);
-            if (!ShortRun.cannotAffect(parsed, system.scenario(), system.architecture())) {
+            if (canAffect.test(parsed)) {
                 effective.add(target);
             }
         });
@@ -372,7 +389,7 @@ public final class StandardFailures {
             }
         }
         FailureTarget target = new FileTargets(system, writer).alone(own);
-        boolean idle = ShortRun.cannotAffect(own.fault(), system.scenario(), system.architecture());
+        boolean idle = !canAffect.test(own.fault());
         add(name, own.fault().disruption(), idle ? List.of() : List.of(target), target);
     }
 }

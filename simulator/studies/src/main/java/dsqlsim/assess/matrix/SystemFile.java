@@ -77,9 +77,7 @@ public final class SystemFile {
         try {
             SystemFile whole = new SystemFile(file, given.source().path(), new ConcurrentHashMap<>(), List.of());
             // A result that omits no row is not marked as partial, so its options need their further rows too.
-            boolean omits = !request.only().isEmpty()
-                    && !whole.allFailures().stream()
-                            .allMatch(each -> request.only().contains(each.name()));
+            boolean omits = !request.only().isEmpty() && !request.only().containsAll(whole.rowNames());
             return omits ? new SystemFile(file, given.source().path(), whole.models, request.only()) : whole;
         } catch (InvalidScenario e) {
             throw new IllegalStateException("a valid scenario became invalid when it was rewritten", e);
@@ -257,9 +255,14 @@ public final class SystemFile {
     /** Also returns the rows that the request leaves out. */
     public synchronized List<FailureRow> allFailures() {
         if (failures == null) {
-            failures = new StandardFailures(this).all();
+            failures = StandardFailures.of(this);
         }
         return failures;
+    }
+
+    /** Returns the names of {@link #allFailures}, at a much lower cost. */
+    public List<String> rowNames() {
+        return StandardFailures.names(this);
     }
 
     /** Returns the scale model. Building it takes samples, so copies with the same load share it. */
