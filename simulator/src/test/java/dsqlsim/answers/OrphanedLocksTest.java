@@ -38,6 +38,42 @@ class OrphanedLocksTest {
                 .startsWith("PASS");
     }
 
+    /** With 2,000 keys, the locks cause a few brief outages. No timer ends the session of a paused client. */
+    @Test
+    void theDurationOfTheHeadlineGivesAVerdict() throws IOException {
+        assertThat(forwarded("--set=duration=125s")).contains("set 'duration: 500s'");
+        assertThat(forwarded("--set=duration=500s")).startsWith("PASS");
+        assertThat(forwarded("--set=duration=350s")).startsWith("PASS");
+
+        String paused = "--set=faults=[{at: 10s, pause: {role: application, zone: eu-west-1b}}]";
+        assertThat(scripted(paused)).contains("set 'duration: 7370s'").doesNotContain("engine.keepalive");
+        assertThat(scripted(paused, "--set=duration=7370s")).startsWith("FAIL");
+    }
+
+    @Test
+    void briefOutagesNameTheLocks() throws IOException {
+        assertThat(scripted("--set=duration=480s"))
+                .startsWith("FAIL")
+                .contains("the session of a dead client", "engine.keepalive = 300s")
+                .doesNotContain("at least");
+    }
+
+    /** At 10 s, the client in the lost zone thinks with every seed. */
+    @Test
+    void aComparisonMeetsTheLocksOfPunctualClients() throws IOException {
+        CommandAnswer answer = CommandAnswer.of(text("locks-of-punctual-clients"), "compare", "--architectures=aurora-multi-az");
+
+        assertThat(answer.badge()).as(answer.text()).isEqualTo(PassStatus.FAIL);
+        assertThat(answer.text()).contains("--set faults.0.at=");
+    }
+
+    @Test
+    void assessMeetsTheLocksOfClientsWithALongThinkTime() throws IOException {
+        String text = text("locks-of-punctual-clients").replace("900ms", "2s").replace("300ms", "700ms");
+
+        assertThat(Assessments.statusOfRow(text, "zone", "measure.pass-share=85%")).isEqualTo(PassStatus.FAIL);
+    }
+
     /** Without a timeout, each request for a locked row keeps its connection. */
     @ParameterizedTest
     @CsvSource({
@@ -66,6 +102,10 @@ class OrphanedLocksTest {
         String[] all = ObjectArrays.concat(
                 new String[] {LOST_REGION, "--set=objectives.rto=120s", "--no-checks"}, options, String.class);
         return CommandAnswer.of(text("forwarded-locks"), "run", all).text().replaceAll("\\s+", " ");
+    }
+
+    private static String scripted(String... options) throws IOException {
+        return CommandAnswer.of(text("scripted-locks"), "run", ObjectArrays.concat("--no-checks", options)).text().replaceAll("\\s+", " ");
     }
 
     private static String text(String name) throws IOException {

@@ -56,6 +56,11 @@ public record Order(String action, Map<String, String> parameters) {
             this(atNanos, order, line, null, null, 0);
         }
 
+        /** Returns this step at a later time. */
+        public ScheduledOrder delayed(long nanos) {
+            return new ScheduledOrder(atNanos + nanos, order, line, id, after, delayNanos);
+        }
+
         /** The same step with another action. */
         public ScheduledOrder with(Order other) {
             return new ScheduledOrder(atNanos, other, line, id, after, delayNanos);

@@ -75,7 +75,8 @@ record DesignRun(
         }
     }
 
-    private static DesignRun simulate(Task task, long seed, Options options) {
+    private static DesignRun simulate(Task planned, long seed, Options options) {
+        Task task = DelayedTask.of(planned);
         Scenario scenario = task.strike().scenario();
         RunRequest request = task.replication() == 0 ? task.request.withDatabaseFigure() : task.request;
         FailureOutcome outcome = new FailureRun(scenario, seed, options, request).simulate();
@@ -87,7 +88,7 @@ record DesignRun(
                 || trial.idle().size() < scenario.faults().size();
         CaseFigures figures = CaseFigures.of(result, outcome, affected, scalars.get(AVAILABILITY_TIME));
         return new DesignRun(
-                task,
+                planned,
                 Repetition.Kept.of(task.replication(), trial),
                 scalars,
                 figures,

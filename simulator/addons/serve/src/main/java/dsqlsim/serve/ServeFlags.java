@@ -36,9 +36,10 @@ import picocli.CommandLine.Spec;
             "  select dsqlsim.snapshot();",
             "  select dsqlsim.reset();",
             "",
-            "Exit status: 0 stopped normally, 1 an objective was missed, 2 invalid input or",
-            "PostgreSQL is unavailable, 70 a bug in dsqlsim. If a COMMAND fails: its status,",
-            "128 + N after signal N, 126 if it cannot be executed, 127 if it is not found."
+            "Exit status: 0 stopped normally, 1 an objective was missed or is not verified,",
+            "2 invalid input or PostgreSQL is unavailable, 70 a bug in dsqlsim. If a COMMAND",
+            "fails: its status, 128 + N after signal N, 126 if it cannot be executed, 127 if",
+            "it is not found."
         })
 final class ServeFlags {
     @Spec

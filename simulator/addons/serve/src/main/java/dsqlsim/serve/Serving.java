@@ -214,7 +214,8 @@ final class Serving {
                 flags.isolate || reports.isEmpty() ? combine(reports) : reports.get(ClusterGroup.DEFAULT_DATABASE);
         report(result);
         int status = clusters.status();
-        return status == 0 && "missed".equals(result.get("verdict")) ? ServeMain.OBJECTIVE_MISSED : status;
+        boolean met = result.get("verdict") == null || "met".equals(result.get("verdict"));
+        return status == 0 && !met ? ServeMain.OBJECTIVE_MISSED : status;
     }
 
     private JsonObject combine(Map<String, JsonObject> reports) {

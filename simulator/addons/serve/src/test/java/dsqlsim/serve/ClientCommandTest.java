@@ -80,6 +80,15 @@ class ClientCommandTest {
     }
 
     @Test
+    void anUnverifiedObjectiveHasTheStatusOne() throws Exception {
+        Path scenario = Files.writeString(folder.resolve("untested.yaml"), "dsqlsim: 1\nobjectives: {rto: 1m}\n");
+        try (ServeProcess server = ServeProcess.light(folder, scenario.toString())) {
+            assertThat(server.stop()).as(server::output).isEqualTo(1);
+            assertThat(server.output()).contains("UNKNOWN");
+        }
+    }
+
+    @Test
     void inheritedVariablesCannotRedirectTheCommand() {
         ClusterAddresses addresses = new ClusterAddresses(
                 InetAddress.getLoopbackAddress(), 7000, List.of("us-east-1", "eu-west-2"), Path.of("/ca.pem"), false);

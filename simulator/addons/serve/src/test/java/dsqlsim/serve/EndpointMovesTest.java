@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The verdict on clients of a lost endpoint, beside clients of another. Times are milliseconds, and the RTO objective is 5 s. */
 class EndpointMovesTest {
@@ -22,6 +24,7 @@ class EndpointMovesTest {
     private static final long FAULT = 12_000;
     private static final long END = 36_000;
     private static final String UNNAMED = "admin/";
+    private static final String BILLING = "admin/billing";
 
     private final Scenario scenario = ServeScenario.read(
             ServeScenario.DEFAULT,
@@ -139,12 +142,69 @@ class EndpointMovesTest {
 
     @Test
     void oneClientThatMovesHidesNoOther() {
-        for (String name : List.of(UNNAMED, "admin/billing")) {
+        for (String name : List.of(UNNAMED, BILLING)) {
             worker(LOST, UNNAMED, 0, FAULT, 50);
             worker(OTHER, UNNAMED, FAULT + 100, END, 50);
             worker(LOST, name, 0, FAULT, 50);
             failedLogins(name, END, 200);
             assertThat(verdict()).as(name).isEqualTo("unknown");
+        }
+    }
+
+    @Test
+    void oneClientThatMovesHidesNoneThatGivesUp() {
+        worker(LOST, UNNAMED, 0, FAULT, 50);
+        worker(OTHER, UNNAMED, FAULT + 100, END, 50);
+        worker(LOST, UNNAMED, 0, FAULT, 50);
+        failedLogins(UNNAMED, FAULT + 500, 200);
+        assertThat(verdict()).isEqualTo("unknown");
+    }
+
+    /** The other application has short connections or one busy connection. The named one has a light load or none before the fault. */
+    @ParameterizedTest
+    @CsvSource({
+        "none, 12500", "none, 36000", "login, 12500", "login, 36000", "commits, 12500", "commits, 36000"
+    })
+    void anotherApplicationHidesNoNamedClient(String before, long triesUntil) {
+        for (boolean shortConnections : List.of(false, true)) {
+            if (shortConnections) {
+                arrivals(OTHER, 0, END + 1_000, 0);
+            } else {
+                worker(OTHER, UNNAMED, 0, END, 20);
+            }
+            if (!before.equals("none")) {
+                worker(LOST, BILLING, 0, before.equals("login") ? 0 : FAULT, 2_000);
+            }
+            failedLogins(BILLING, triesUntil, 200);
+            assertThat(verdict()).as("short connections: " + shortConnections).isEqualTo("unknown");
+        }
+    }
+
+    @Test
+    void aPoolThatCommitsOnlyAfterItsEndpointReturnsIsNoStandby() {
+        worker(OTHER, UNNAMED, 0, END, 50);
+        connect(LOST, UNNAMED, 0);
+        failedLogins(UNNAMED, 24_000, 200);
+        worker(LOST, UNNAMED, 24_000, END, 50);
+        assertThat(verdict()).isEqualTo("unknown");
+    }
+
+    @Test
+    void ordinaryFailoversPass() {
+        for (String name : List.of(UNNAMED, BILLING)) {
+            for (long triesUntil : List.of(FAULT + 500, END)) {
+                for (int workers : List.of(1, 3)) {
+                    worker(OTHER, UNNAMED, 0, END, 200);
+                    for (int i = 0; i < workers; i++) {
+                        worker(LOST, name, 0, FAULT, 400);
+                        worker(OTHER, name, FAULT + 600 + 300 * i, END, 400);
+                    }
+                    failedLogins(name, triesUntil, 400);
+                    assertThat(verdict())
+                            .as("%d of %s, until %d", workers, name, triesUntil)
+                            .isEqualTo("met");
+                }
+            }
         }
     }
 

@@ -542,19 +542,24 @@ public final class SqlSession extends Locker implements ServerEnd {
     }
 
     OrphanedLocks orphanedLocks() {
-        TimerLane lane = instance.keepAlive(this);
+        TimerLane lane = passesCheck() ? null : instance.keepAlive(this);
         return new OrphanedLocks(
                 usedPlan,
                 usedAccesses,
                 config.locksReads,
-                instance.keepAliveSetting(this),
+                passesCheck() ? null : instance.keepAliveSetting(this),
                 lane == null ? Long.MAX_VALUE : lane.lengthNanos(),
                 keepAlive.pending() ? idleSinceNanos : instance.now());
     }
 
-    private void checkPeer() {
+    /** Returns true if the check for a dead client would keep this session. The host of a paused client still answers it. */
+    private boolean passesCheck() {
         boolean orphaned = origin != null && (origin.over() || connection.attempt != attempt);
-        if (instance.reaches(peer) && !orphaned) {
+        return instance.reaches(peer) && !orphaned;
+    }
+
+    private void checkPeer() {
+        if (passesCheck()) {
             keepAlive();
             return;
         }

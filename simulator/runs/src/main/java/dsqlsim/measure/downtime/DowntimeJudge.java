@@ -36,6 +36,7 @@ final class DowntimeJudge {
      * @param anyRecovered true if an outage of any client region ended after the first injection
      * @param downAtEnd true if the last outage left no service, and not a degraded one, when the run ended
      * @param endedByChance true if the last outage of a lasting fault ended without a recovery step
+     * @param locksReleased true if the last outage waited for the locks of a dead client, which have been released since
      */
     record Observation(
             List<Exposure> exposures,
@@ -44,7 +45,8 @@ final class DowntimeJudge {
             boolean overloaded,
             boolean anyRecovered,
             boolean downAtEnd,
-            boolean endedByChance) {}
+            boolean endedByChance,
+            boolean locksReleased) {}
 
     /**
      * The judged downtime of a series.
@@ -292,7 +294,7 @@ final class DowntimeJudge {
         if (counted.charges().isEmpty() || !series.carriesTransactions()) {
             return Optional.empty();
         }
-        if (isRecurring(counted)) {
+        if (isRecurring(counted) && !seen.locksReleased) {
             return Optional.of(doubt(DoubtKind.RECURRING, 0));
         }
         Charge last = counted.last();

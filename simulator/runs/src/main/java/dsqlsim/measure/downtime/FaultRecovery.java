@@ -96,7 +96,9 @@ public record FaultRecovery(
                 && !series.profile().grid().endsServed()
                 && series.profile().down(charged.unfinished()).stream()
                         .anyMatch(each -> each.to() == FaultWindows.NEVER);
-        boolean byChance = new OutageDetails(run, fault, Set.of()).endedByChance(charged);
+        OutageDetails details = new OutageDetails(run, fault, Set.of());
+        boolean released = !charged.charges().isEmpty()
+                && details.endedWithOrphanedLocks(series, charged.last().outage());
         boolean overloaded =
                 series.normal().queueGrows() || series.normal().sample().mostlyUnserved();
         Observation seen = new Observation(
@@ -106,7 +108,8 @@ public record FaultRecovery(
                 overloaded,
                 anyRecovered,
                 downAtEnd,
-                byChance);
+                details.endedByChance(charged),
+                released);
         return DowntimeJudge.judge(charged, seen, entry);
     }
 

@@ -32,6 +32,7 @@ import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.OutageSpan;
 import dsqlsim.report.ParameterWait;
 import dsqlsim.report.ServiceReturn;
+import dsqlsim.txn.OrphanedLocks;
 import dsqlsim.vocabulary.EventTypes;
 import dsqlsim.vocabulary.RecoveryPhase;
 import java.util.ArrayList;
@@ -203,10 +204,24 @@ final class OutageDetails {
                 outage.period().until(run.runEnd()),
                 outage.ended());
         int hung = series.grid().hungClients(outage.period());
-        if (outage.ended() && hung > 0 && (hung < series.id().clients() || !parts.isExplained())) {
+        if (!parts.isExplained() && endedWithOrphanedLocks(series, outage)) {
+            parts.attributeToOrphanedLocks();
+        } else if (outage.ended() && hung > 0 && (hung < series.id().clients() || !parts.isExplained())) {
             parts.attributeToDeadConnections();
         }
         return parts;
+    }
+
+    /** Returns true if an outage waited for row locks while a dead client held some, and service has lasted since their release. */
+    boolean endedWithOrphanedLocks(MeasuredSeries series, ServiceOutage outage) {
+        return outage.ended()
+                && OrphanedLocks.TIMEOUTS.stream()
+                        .flatMap(each -> evidence.traits().timers().waitsFor(each).stream())
+                        .anyMatch(each -> outage.from() >= each.fromNanos() - RecoveryParts.SOON_NANOS
+                                && outage.from() < each.toNanos()
+                                && outage.to() <= each.toNanos() + RULES.lastingNanos()
+                                && run.runEnd() >= each.toNanos() + RULES.lastingNanos())
+                && evidence.waits(series, outage).waitedForLocks(outage.period());
     }
 
     /** True if no recovery step explains the end of a lasting fault's last outage. A clean failure must have caused at least three. */

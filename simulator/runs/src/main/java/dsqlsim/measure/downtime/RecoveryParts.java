@@ -147,6 +147,17 @@ final class RecoveryParts {
         }
     }
 
+    /** Replaces the phases if the release of a dead client's locks ended the outage. */
+    void attributeToOrphanedLocks() {
+        parts.clear();
+        spans.clear();
+        subjects.clear();
+        reached = from;
+        repairedNanos = from;
+        add(RecoveryPhase.ORPHANED_LOCK, end);
+        explained = true;
+    }
+
     /** The phases in seconds, in the order of their first appearance. */
     Map<String, Double> parts() {
         return parts;

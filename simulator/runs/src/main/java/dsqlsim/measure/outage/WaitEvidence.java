@@ -33,6 +33,15 @@ public record WaitEvidence(
         return log.timeouts.between(new long[] {from, to})[0] > 0;
     }
 
+    /** Returns true if waits for row locks explain the slow and missing answers of a period. */
+    public boolean waitedForLocks(Period period) {
+        Occupancy locks = queues.get(WaitRecorder.LOCKS);
+        double waited = log.seconds(WaitState.SLOW, period)
+                + log.seconds(WaitState.UNANSWERED, period)
+                + log.seconds(WaitState.STALE, period);
+        return locks != null && locks.between(new long[] {period.from(), period.to()})[0] > QUEUE_SHARE * waited;
+    }
+
     /** Returns true if the unserved requests of an interval began in its first half, and then waited for answers that never came. */
     public boolean onlyHung(long from, long to) {
         return log.arrivals.between(new long[] {from + (to - from) / 2, to})[0] == 0

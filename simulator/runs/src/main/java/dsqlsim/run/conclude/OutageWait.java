@@ -17,6 +17,7 @@ import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.txn.Deadline;
 import dsqlsim.txn.Deadline.DeadlineKind;
+import dsqlsim.txn.OrphanedLocks;
 import dsqlsim.vocabulary.EventTypes;
 import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.workload.FiredTimers;
@@ -197,7 +198,7 @@ final class OutageWait {
             phase = current == null ? gradualStep().orElse(Outages.phase(time)) : RecoveryPhase.longest(parts);
         }
         Optional<String> orphanTimeout = next.isEmpty() && isBlocked(phase) ? orphanTimeout() : Optional.empty();
-        orphanTimeout.ifPresent(each -> timers.put(RecoveryPhase.ORPHANED_LOCK.id(), each));
+        orphanTimeout.or(() -> expiredOrphanTimeout(parts)).ifPresent(each -> timers.put(RecoveryPhase.ORPHANED_LOCK.id(), each));
         RecoveryPhase main = orphanTimeout.isPresent() ? RecoveryPhase.ORPHANED_LOCK : clientWait(phase);
         if ((phase == RecoveryPhase.FAULT || main == RecoveryPhase.ORPHANED_LOCK)
                 && main != phase
@@ -277,11 +278,19 @@ final class OutageWait {
                 : time.downtime().longest();
         double end = time.from() + seconds;
         // Few requests may need the locked row, so the last of them can fail some time before its release.
-        return Stream.of("engine.keepalive", "aurora-global.forwarding-idle")
+        return OrphanedLocks.TIMEOUTS.stream()
                 .filter(setting -> endedWithoutRepair
                         && run.system().timers().waitsFor(setting).stream()
                                 .anyMatch(each -> each.fromNanos() / 1e9 < end
                                         && Math.abs(each.toNanos() / 1e9 - end) <= seconds / 4))
+                .findFirst();
+    }
+
+    /** Returns the timeout that released a dead client's locks, if the phases already show a wait for them. */
+    private Optional<String> expiredOrphanTimeout(Map<String, Double> parts) {
+        return OrphanedLocks.TIMEOUTS.stream()
+                .filter(each -> RecoveryPhase.ORPHANED_LOCK.isIn(parts)
+                        && !run.system().timers().waitsFor(each).isEmpty())
                 .findFirst();
     }
 

@@ -11,13 +11,13 @@ import dsqlsim.report.Timeline.SystemMap;
 import dsqlsim.restore.Restores;
 import dsqlsim.run.drive.Obstacles;
 import dsqlsim.run.drive.PendingChanges;
+import dsqlsim.txn.OrphanedLocks;
 import dsqlsim.txn.Deadline;
 import dsqlsim.txn.Deadline.DeadlineSource;
 import dsqlsim.vocabulary.Doubt;
 import dsqlsim.vocabulary.Warning;
 import dsqlsim.vocabulary.WarningKind;
 import dsqlsim.world.Geography;
-import dsqlsim.world.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -100,8 +100,9 @@ public final class FinishedSystem implements Names {
     /** Returns the parameter that will end the session of an unreachable client, if one still holds locks. */
     public Optional<String> orphanTimeout() {
         return run.world.nodes().stream()
-                .filter(Node::awaitsDeadClient)
-                .map(each -> each.orphanedLocks().get(0).setting())
+                .flatMap(each -> each.orphanedLocks().stream())
+                .filter(each -> each.timeoutNanos() != Long.MAX_VALUE)
+                .map(OrphanedLocks::setting)
                 .findFirst();
     }
 

@@ -2,6 +2,7 @@ package dsqlsim.assess.matrix;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.matrix.FailureTarget.RunStyle;
+import dsqlsim.evidence.FaultDelay;
 import dsqlsim.evidence.FailureRun;
 import dsqlsim.evidence.RunRequest;
 import dsqlsim.refit.OperatorPolicy;
@@ -47,9 +48,6 @@ public final class CellScenario {
 
     /** The time after an operator's last step. */
     private static final long OPERATED_NANOS = 300 * SECOND;
-
-    /** The fractional parts of its multiples cover a cycle evenly. */
-    private static final double GOLDEN_SECTION = 0.618034;
 
     private CellScenario() {}
 
@@ -133,7 +131,7 @@ public final class CellScenario {
             file.remove("objectives"); // Otherwise an outage that no objective covers would fail the run.
         }
         long seed = Experiment.seedOf(system.scenario().seed(), replication);
-        long delayNanos = target.style() == RunStyle.RESTORE ? 0 : phaseNanos(system, replication);
+        long delayNanos = target.style() == RunStyle.RESTORE ? 0 : FaultDelay.nanos(system.scenario(), system.architecture(), replication);
         if (delayNanos > 0) {
             Scenario punctual = new CellRun(file.toString(), seed, target.style()).read();
             delay(file, "faults", index -> punctual.faults().get(index).atNanos() + delayNanos);
@@ -143,23 +141,6 @@ public final class CellScenario {
                     index -> punctual.around().operations().get(index).atNanos() + delayNanos);
         }
         return new CellRun(file.toString(), seed, target.style());
-    }
-
-    /**
-     * Returns the delay of a replication's failure. Clients with a short, constant think time have the same phase with every seed, so a
-     * fixed time could always miss their row locks. DSQL has no locks.
-     */
-    private static long phaseNanos(SystemFile system, int replication) {
-        double cycleNanos = 0;
-        for (WorkloadSpec each : system.scenario().workloads()) {
-            if (each.arrivals() instanceof ArrivalsSpec.Closed closed
-                    && closed.think().isConstant()
-                    && closed.think().median() <= SECOND) {
-                cycleNanos = Math.max(cycleNanos, 2.0 * closed.think().median());
-            }
-        }
-        boolean fixed = system.is(Family.DSQL) || burstPeriodNanos(system.scenario()) > 0;
-        return fixed ? 0 : Math.round((replication * GOLDEN_SECTION % 1) * cycleNanos / 1e6) * 1_000_000;
     }
 
     private static void delay(YamlMap file, String key, IntToLongFunction nanosOfIndex) {

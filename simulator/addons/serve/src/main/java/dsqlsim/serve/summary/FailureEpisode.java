@@ -75,6 +75,9 @@ final class FailureEpisode {
     private final List<OriginRequest> local;
     private final List<OriginRequest> elsewhere;
     private final long faultAt;
+    /** The part of {@link #elsewhere} that has the client's own name. The rest may be that of other applications. */
+    private final List<OriginRequest> named;
+
     private final long firstFailureAt;
     private final long lastFailureAt;
 
@@ -90,6 +93,8 @@ final class FailureEpisode {
         this.local = local;
         this.elsewhere = elsewhere;
         this.faultAt = faultAt;
+        String client = failures.get(0).origin().client();
+        named = elsewhere.stream().filter(each -> each.origin().client().equals(client)).toList();
         firstFailureAt = failures.get(0).sentAt();
         lastFailureAt = failures.get(failures.size() - 1).sentAt();
         lost = CommitLoad.before(local, faultAt);
@@ -102,7 +107,7 @@ final class FailureEpisode {
         long end = candidates.isEmpty()
                 ? lastFailureAt
                 : candidates.get(candidates.size() - 1).sentAt() + 1;
-        boolean unused = CommitLoad.of(local, 0, faultAt).commits.isEmpty();
+        boolean unused = !named.isEmpty() && CommitLoad.of(local, 0, faultAt).commits.isEmpty();
         if (unused && (onlyProbes() || triesAnotherEndpoint())) {
             return firstFailureAt;
         }
@@ -118,22 +123,27 @@ final class FailureEpisode {
         long movedAt = Math.min(byConnections(candidates, later), byRate(candidates, later));
         if (hasStopped(end)) {
             CommitLoad afterwards = CommitLoad.of(candidates, Math.max(start, lastFailureAt), end);
-            if (resident.commits.isEmpty() || !lacksLoad(afterwards)) {
+            // A single connection cannot have moved in part. The load of another application shows no move.
+            boolean moved = resident.commits.isEmpty()
+                    ? lost.steadySessions().size() <= 1 || !lacksLoad(afterwards)
+                    : !named.stream().allMatch(OriginRequest::login) && !lacksLoad(afterwards);
+            if (moved) {
                 movedAt = Math.min(movedAt, afterwards.commits.get(0).sentAt());
             }
         }
         return Math.min(movedAt, returnedAt);
     }
 
-    /** Returns true for a health check or a standby pool: it logged in before the fault, and still asks for nothing else. */
+    /** Returns true for a health check or a standby pool: it logged in before the fault, and never asks for anything else. */
     private boolean onlyProbes() {
         return local.stream().anyMatch(each -> each.sentAt() < faultAt)
+                && local.stream().allMatch(OriginRequest::login)
                 && failures.stream().allMatch(OriginRequest::login);
     }
 
     /** Returns true if a login elsewhere follows each failure, as with a URL that lists several hosts. */
     private boolean triesAnotherEndpoint() {
-        NavigableSet<Long> logins = elsewhere.stream()
+        NavigableSet<Long> logins = named.stream()
                 .filter(OriginRequest::login)
                 .map(OriginRequest::sentAt)
                 .collect(toCollection(TreeSet::new));
