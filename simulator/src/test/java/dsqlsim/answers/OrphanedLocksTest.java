@@ -71,7 +71,7 @@ class OrphanedLocksTest {
     void assessMeetsTheLocksOfClientsWithALongThinkTime() throws IOException {
         String text = text("locks-of-punctual-clients").replace("900ms", "2s").replace("300ms", "700ms");
 
-        assertThat(Assessments.statusOfRow(text, "zone", "measure.pass-share=85%")).isEqualTo(PassStatus.FAIL);
+        assertThat(Assessments.statusOfRow(text, "zone", "measure.pass-share=95%")).isEqualTo(PassStatus.FAIL);
     }
 
     /** Without a timeout, each request for a locked row keeps its connection. */

@@ -83,7 +83,11 @@ record Permanence(Scenario scenario, Try tried, long watchedNanos) {
         if (missesEveryLimit(fault)) {
             return true;
         }
-        if (RecoveryPhase.CONTENTION.is(LongestOutage.of(tried.result(), fault).phase())) {
+        String phase = LongestOutage.of(tried.result(), fault).phase();
+        if (RecoveryPhase.ORPHANED_LOCK.is(phase)) {
+            return false; // A timer releases these locks.
+        }
+        if (RecoveryPhase.CONTENTION.is(phase)) {
             Degradation degradation = ServiceReturn.of(fault).degradation();
             return isStill(MIN_WATCH_NANOS) && degradation != null && degradation.commitsAreSlower();
         }

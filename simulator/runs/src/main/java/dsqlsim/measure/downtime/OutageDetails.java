@@ -204,7 +204,7 @@ final class OutageDetails {
                 outage.period().until(run.runEnd()),
                 outage.ended());
         int hung = series.grid().hungClients(outage.period());
-        if (!parts.isExplained() && endedWithOrphanedLocks(series, outage)) {
+        if (endedWithOrphanedLocks(series, outage) && events.healedAbout(outage.to()) == OutageMarks.NONE) {
             parts.attributeToOrphanedLocks();
         } else if (outage.ended() && hung > 0 && (hung < series.id().clients() || !parts.isExplained())) {
             parts.attributeToDeadConnections();

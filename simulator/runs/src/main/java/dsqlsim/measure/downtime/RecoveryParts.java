@@ -147,14 +147,15 @@ final class RecoveryParts {
         }
     }
 
-    /** Replaces the phases if the release of a dead client's locks ended the outage. */
+    /** Gives the time that no step explains to a dead client's locks. Their release is the step that ends such an outage. */
     void attributeToOrphanedLocks() {
-        parts.clear();
-        spans.clear();
-        subjects.clear();
-        reached = from;
-        repairedNanos = from;
-        add(RecoveryPhase.ORPHANED_LOCK, end);
+        for (RecoveryPhase each : List.of(FAULT, RecoveryPhase.UNEXPLAINED, DEAD_CONNECTION)) {
+            if (each.isIn(parts) && (each != DEAD_CONNECTION || !explained)) {
+                parts.merge(RecoveryPhase.ORPHANED_LOCK.id(), parts.remove(each.id()), Double::sum);
+                spans.put(RecoveryPhase.ORPHANED_LOCK, spans.remove(each));
+                repairedNanos = from;
+            }
+        }
         explained = true;
     }
 

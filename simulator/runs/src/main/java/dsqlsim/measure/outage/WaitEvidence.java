@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reads a {@link WaitLog}: the main state of the unserved requests in each slice of a period. */
 public record WaitEvidence(
@@ -35,11 +36,14 @@ public record WaitEvidence(
 
     /** Returns true if waits for row locks explain the slow and missing answers of a period. */
     public boolean waitedForLocks(Period period) {
-        Occupancy locks = queues.get(WaitRecorder.LOCKS);
+        double locked = Stream.of(WaitRecorder.LOCKS, WaitRecorder.ABANDONED_LOCKS)
+                .filter(queues::containsKey)
+                .mapToDouble(each -> queues.get(each).between(new long[] {period.from(), period.to()})[0])
+                .sum();
         double waited = log.seconds(WaitState.SLOW, period)
                 + log.seconds(WaitState.UNANSWERED, period)
                 + log.seconds(WaitState.STALE, period);
-        return locks != null && locks.between(new long[] {period.from(), period.to()})[0] > QUEUE_SHARE * waited;
+        return locked > QUEUE_SHARE * waited;
     }
 
     /** Returns true if the unserved requests of an interval began in its first half, and then waited for answers that never came. */
@@ -95,6 +99,9 @@ public record WaitEvidence(
         String[] busiest = new String[count];
         double[] queued = new double[count];
         queues.forEach((name, queue) -> {
+            if (name.equals(WaitRecorder.ABANDONED_LOCKS)) {
+                return;
+            }
             double[] own = queue.between(bounds);
             for (int i = 0; i < count; i++) {
                 // Locks also pile up behind a transaction that hangs for another reason.

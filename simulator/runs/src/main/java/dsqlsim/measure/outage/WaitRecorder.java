@@ -17,6 +17,9 @@ public final class WaitRecorder {
     /** The name of the queue for row locks. Other queues have the role of their node. */
     public static final String LOCKS = "locks";
 
+    /** The name of the waits for row locks that a client gave up. They hold up no answer, so they explain no slice. */
+    public static final String ABANDONED_LOCKS = "abandoned-locks";
+
     /** The events after which a new attempt can succeed although an older one still hangs. */
     private static final List<String> RECOVERIES = List.of(
             EventTypes.FAULT_HEALED,
