@@ -61,7 +61,8 @@ class OrphanedLocksTest {
     /** At 10 s, the client in the lost zone thinks with every seed. */
     @Test
     void aComparisonMeetsTheLocksOfPunctualClients() throws IOException {
-        CommandAnswer answer = CommandAnswer.of(text("locks-of-punctual-clients"), "compare", "--architectures=aurora-multi-az");
+        CommandAnswer answer =
+                CommandAnswer.of(text("locks-of-punctual-clients"), "compare", "--architectures=aurora-multi-az");
 
         assertThat(answer.badge()).as(answer.text()).isEqualTo(PassStatus.FAIL);
         assertThat(answer.text()).contains("--set faults.0.at=");
@@ -71,7 +72,8 @@ class OrphanedLocksTest {
     void assessMeetsTheLocksOfClientsWithALongThinkTime() throws IOException {
         String text = text("locks-of-punctual-clients").replace("900ms", "2s").replace("300ms", "700ms");
 
-        assertThat(Assessments.statusOfRow(text, "zone", "measure.pass-share=95%")).isEqualTo(PassStatus.FAIL);
+        assertThat(Assessments.statusOfRow(text, "zone", "measure.pass-share=95%"))
+                .isEqualTo(PassStatus.FAIL);
     }
 
     /** Without a timeout, each request for a locked row keeps its connection. */
@@ -105,7 +107,9 @@ class OrphanedLocksTest {
     }
 
     private static String scripted(String... options) throws IOException {
-        return CommandAnswer.of(text("scripted-locks"), "run", ObjectArrays.concat("--no-checks", options)).text().replaceAll("\\s+", " ");
+        return CommandAnswer.of(text("scripted-locks"), "run", ObjectArrays.concat("--no-checks", options))
+                .text()
+                .replaceAll("\\s+", " ");
     }
 
     private static String text(String name) throws IOException {

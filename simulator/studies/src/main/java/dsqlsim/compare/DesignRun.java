@@ -76,7 +76,7 @@ record DesignRun(
     }
 
     private static DesignRun simulate(Task planned, long seed, Options options) {
-        Task task = DelayedTask.of(planned);
+        Task task = ShiftedTask.of(planned);
         Scenario scenario = task.strike().scenario();
         RunRequest request = task.replication() == 0 ? task.request.withDatabaseFigure() : task.request;
         FailureOutcome outcome = new FailureRun(scenario, seed, options, request).simulate();

@@ -162,9 +162,7 @@ class EndpointMovesTest {
 
     /** The other application has short connections or one busy connection. The named one has a light load or none before the fault. */
     @ParameterizedTest
-    @CsvSource({
-        "none, 12500", "none, 36000", "login, 12500", "login, 36000", "commits, 12500", "commits, 36000"
-    })
+    @CsvSource({"none, 12500", "none, 36000", "login, 12500", "login, 36000", "commits, 12500", "commits, 36000"})
     void anotherApplicationHidesNoNamedClient(String before, long triesUntil) {
         for (boolean shortConnections : List.of(false, true)) {
             if (shortConnections) {

@@ -1,6 +1,7 @@
 package dsqlsim.measure.outage;
 
 import static dsqlsim.measure.counts.OutageRules.RULES;
+
 import dsqlsim.measure.counts.FaultWindows;
 import dsqlsim.measure.counts.Period;
 import java.util.ArrayList;

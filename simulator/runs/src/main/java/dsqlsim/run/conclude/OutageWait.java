@@ -198,7 +198,9 @@ final class OutageWait {
             phase = current == null ? gradualStep().orElse(Outages.phase(time)) : RecoveryPhase.longest(parts);
         }
         Optional<String> orphanTimeout = next.isEmpty() && isBlocked(phase) ? orphanTimeout() : Optional.empty();
-        orphanTimeout.or(() -> expiredOrphanTimeout(parts)).ifPresent(each -> timers.put(RecoveryPhase.ORPHANED_LOCK.id(), each));
+        orphanTimeout
+                .or(() -> expiredOrphanTimeout(parts))
+                .ifPresent(each -> timers.put(RecoveryPhase.ORPHANED_LOCK.id(), each));
         RecoveryPhase main = orphanTimeout.isPresent() ? RecoveryPhase.ORPHANED_LOCK : clientWait(phase);
         if ((phase == RecoveryPhase.FAULT || main == RecoveryPhase.ORPHANED_LOCK)
                 && main != phase

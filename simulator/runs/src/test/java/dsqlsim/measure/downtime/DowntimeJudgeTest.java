@@ -285,7 +285,14 @@ class DowntimeJudgeTest {
             return DowntimeJudge.judge(
                     new SeriesCharges(new SeriesId(0, SeriesSource.SUBSET, 0, "write", 0, transaction, 0), charges),
                     new Observation(
-                            exposures, time -> 0, nanos(end), normal.mostlyUnserved(), anyRecovered, down, false, false),
+                            exposures,
+                            time -> 0,
+                            nanos(end),
+                            normal.mostlyUnserved(),
+                            anyRecovered,
+                            down,
+                            false,
+                            false),
                     new FaultEntry("first", "crash", "a crash", "zone", nanos(1), true, 0.99, nanos(rto), null));
         }
 

@@ -2,8 +2,8 @@ package dsqlsim.assess.matrix;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.matrix.FailureTarget.RunStyle;
-import dsqlsim.evidence.FaultDelay;
 import dsqlsim.evidence.FailureRun;
+import dsqlsim.evidence.FaultDelay;
 import dsqlsim.evidence.RunRequest;
 import dsqlsim.refit.OperatorPolicy;
 import dsqlsim.run.play.Experiment;
@@ -131,7 +131,9 @@ public final class CellScenario {
             file.remove("objectives"); // Otherwise an outage that no objective covers would fail the run.
         }
         long seed = Experiment.seedOf(system.scenario().seed(), replication);
-        long delayNanos = target.style() == RunStyle.RESTORE ? 0 : FaultDelay.nanos(system.scenario(), system.architecture(), replication);
+        long delayNanos = target.style() == RunStyle.RESTORE
+                ? 0
+                : FaultDelay.nanos(system.scenario(), system.architecture(), replication);
         if (delayNanos > 0) {
             Scenario punctual = new CellRun(file.toString(), seed, target.style()).read();
             delay(file, "faults", index -> punctual.faults().get(index).atNanos() + delayNanos);

@@ -94,7 +94,9 @@ final class FailureEpisode {
         this.elsewhere = elsewhere;
         this.faultAt = faultAt;
         String client = failures.get(0).origin().client();
-        named = elsewhere.stream().filter(each -> each.origin().client().equals(client)).toList();
+        named = elsewhere.stream()
+                .filter(each -> each.origin().client().equals(client))
+                .toList();
         firstFailureAt = failures.get(0).sentAt();
         lastFailureAt = failures.get(failures.size() - 1).sentAt();
         lost = CommitLoad.before(local, faultAt);
@@ -107,7 +109,8 @@ final class FailureEpisode {
         long end = candidates.isEmpty()
                 ? lastFailureAt
                 : candidates.get(candidates.size() - 1).sentAt() + 1;
-        boolean unused = !named.isEmpty() && CommitLoad.of(local, 0, faultAt).commits.isEmpty();
+        boolean unused =
+                !named.isEmpty() && CommitLoad.of(local, 0, faultAt).commits.isEmpty();
         if (unused && (onlyProbes() || triesAnotherEndpoint())) {
             return firstFailureAt;
         }

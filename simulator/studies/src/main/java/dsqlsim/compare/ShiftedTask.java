@@ -12,26 +12,29 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Applies the {@link FaultDelay} of a replication. The new times are also overrides, so that commands and replays repeat the run. */
-final class DelayedTask {
+final class ShiftedTask {
     private final long firstFaultNanos;
     private final long delayNanos;
 
-    private DelayedTask(long firstFaultNanos, long delayNanos) {
+    private ShiftedTask(long firstFaultNanos, long delayNanos) {
         this.firstFaultNanos = firstFaultNanos;
         this.delayNanos = delayNanos;
     }
 
-    /** Returns the task itself if it needs no delay, if a fault acts from the start, or if one would begin after the end. */
+    /** Returns the task itself if no fault strikes a node, if one acts from the start, or if one would begin after the end. */
     static Task of(Task task) {
         Scenario fitted = task.fit().scenario();
         long delay = FaultDelay.nanos(fitted, task.fit().architecture(), task.replication());
         long first = fitted.faults().stream().mapToLong(Fault::atNanos).min().orElse(0);
         boolean late = fitted.faults().stream()
-                .anyMatch(each -> each.atNanos() + (each.count() - 1L) * each.everyNanos() + delay >= fitted.durationNanos());
-        if (delay == 0 || first == 0 || late) {
+                .anyMatch(each ->
+                        each.atNanos() + (each.count() - 1L) * each.everyNanos() + delay >= fitted.durationNanos());
+        boolean strikes = fitted.faults().stream()
+                .anyMatch(each -> !each.action().targets().isEmpty());
+        if (delay == 0 || !strikes || first == 0 || late) {
             return task;
         }
-        DelayedTask delayed = new DelayedTask(first, delay);
+        ShiftedTask delayed = new ShiftedTask(first, delay);
         Source source;
         try {
             source = delayed.withOverrides(fitted.source(), Variation.NONE.reread(fitted));
@@ -57,7 +60,13 @@ final class DelayedTask {
                 overrides.add(override("operations", i, steps.get(i).atNanos()));
             }
         }
-        return new Source(source.path(), source.text(), source.sha256(), overrides, source.defaultDurationNanos(), source.stated());
+        return new Source(
+                source.path(),
+                source.text(),
+                source.sha256(),
+                overrides,
+                source.defaultDurationNanos(),
+                source.stated());
     }
 
     private String override(String key, int index, long atNanos) {
@@ -70,7 +79,10 @@ final class DelayedTask {
     }
 
     private Scenario apply(Scenario scenario, Source source) {
-        return scenario.facing(scenario.faults().stream().map(each -> each.delayed(delayNanos)).toList())
+        return scenario
+                .facing(scenario.faults().stream()
+                        .map(each -> each.delayed(delayNanos))
+                        .toList())
                 .answered(scenario.around().operations().stream()
                         .map(each -> follows(each) ? each.delayed(delayNanos) : each)
                         .toList())
