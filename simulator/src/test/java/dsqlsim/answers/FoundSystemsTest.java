@@ -1,5 +1,7 @@
 package dsqlsim.answers;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.matrix.CellMeasurement;
@@ -11,8 +13,6 @@ import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Systems on which a long campaign found a wrong answer. Each is a {@link StoredSystem}. */
 @Tag("slow")
@@ -34,12 +34,7 @@ class FoundSystemsTest {
         String text = StoredSystem.read("limitations/end-of-a-connection-outage")
                 .system()
                 .withFault();
-        assertThat(new LoggedRun(text, "seed=" + seed)
-                        .result
-                        .faults()
-                        .get(0)
-                        .downtime()
-                        .seconds())
+        assertThat(new LoggedRun(text, "seed=" + seed).result.faults().get(0).downtime().seconds())
                 .isLessThan(6);
     }
 

@@ -1,5 +1,6 @@
 package dsqlsim.answers;
 
+import dsqlsim.report.RunResult;
 import static dsqlsim.answers.UserSystem.DURATION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -9,7 +10,6 @@ import dsqlsim.evidence.FailureOutcome;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
-import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.testing.Campaign;
 import java.util.List;

@@ -1,7 +1,6 @@
 package dsqlsim.measure.outage;
 
 import static dsqlsim.measure.counts.OutageRules.RULES;
-
 import dsqlsim.measure.counts.FaultWindows;
 import dsqlsim.measure.counts.Period;
 import java.util.ArrayList;

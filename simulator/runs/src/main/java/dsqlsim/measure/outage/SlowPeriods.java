@@ -95,8 +95,7 @@ final class SlowPeriods {
     /** True if a request that took so long belongs to slow service. */
     boolean covers(long number, long nanos) {
         long start = log.start(number);
-        // The requests that are open when a run ends cannot form a period. They continue a period that is recent
-        // enough.
+        // The requests that are open when a run ends cannot form a period. They continue a period that is recent enough.
         long after = log.open(number) && !periods.isEmpty()
                 ? Math.min(start, start + nanos - periods.get(periods.size() - 1).limitNanos)
                 : start;
