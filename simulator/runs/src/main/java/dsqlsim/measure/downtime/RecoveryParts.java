@@ -147,6 +147,18 @@ final class RecoveryParts {
         }
     }
 
+    /** Gives the time that no step explains to a dead client's locks. Their release is the step that ends such an outage. */
+    void attributeToOrphanedLocks() {
+        for (RecoveryPhase each : List.of(FAULT, RecoveryPhase.UNEXPLAINED, DEAD_CONNECTION)) {
+            if (each.isIn(parts) && (each != DEAD_CONNECTION || !explained)) {
+                parts.merge(RecoveryPhase.ORPHANED_LOCK.id(), parts.remove(each.id()), Double::sum);
+                spans.put(RecoveryPhase.ORPHANED_LOCK, spans.remove(each));
+                repairedNanos = from;
+            }
+        }
+        explained = true;
+    }
+
     /** The phases in seconds, in the order of their first appearance. */
     Map<String, Double> parts() {
         return parts;
