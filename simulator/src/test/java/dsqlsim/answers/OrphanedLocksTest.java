@@ -50,6 +50,20 @@ class OrphanedLocksTest {
         assertThat(scripted(paused, "--set=duration=7370s")).startsWith("FAIL");
     }
 
+    /** The client gives up its connection after 15 s, but the server's keep-alive takes 50 s. */
+    @ParameterizedTest
+    @CsvSource({"aurora-multi-az, 80s, 45, 55", "self-managed, 80s, 45, 55", "aurora-multi-az, 30s, 25, 32"})
+    void locksBehindAPartitionLastUntilTheKeepAliveOrTheRepair(
+            String architecture, String length, double least, double most) throws Exception {
+        LoggedRun run = new LoggedRun(
+                text("locks-behind-a-partition"), "topology.architecture=" + architecture, "faults.0.for=" + length);
+
+        assertThat(run.result.faults().get(0).workloadRto())
+                .filteredOn(each -> "other".equals(each.workload()) && each.seconds() > 0)
+                .singleElement()
+                .satisfies(each -> assertThat(each.seconds()).isBetween(least, most));
+    }
+
     @Test
     void briefOutagesNameTheLocks() throws IOException {
         assertThat(scripted("--set=duration=480s"))

@@ -39,6 +39,7 @@ public abstract class Instance extends Node implements LockingDatabase {
     final RowLocks locks = new RowLocks();
     final TableLocks tableLocks = new TableLocks(this);
     final AbandonedSessions abandoned = new AbandonedSessions(this);
+    private final CutOffLocks cutOffLocks = new CutOffLocks(this);
     final ReadDependencies dependencies;
     final TimerLane deadlockLane;
     /** Null where statements wait for locks for ever. */
@@ -146,12 +147,16 @@ public abstract class Instance extends Node implements LockingDatabase {
 
     @Override
     public final List<OrphanedLocks> orphanedLocks() {
-        return up() && !paused()
-                ? sessions.stream()
-                        .filter(SqlSession::holdsOrphanedLocks)
-                        .map(SqlSession::orphanedLocks)
-                        .toList()
-                : List.of();
+        if (!up() || paused()) {
+            return List.of();
+        }
+        List<OrphanedLocks> all = new ArrayList<>();
+        sessions.stream().filter(SqlSession::holdsOrphanedLocks).forEach(each -> all.add(each.orphanedLocks()));
+        // The locks of an instance that no client reaches block nobody.
+        if (sessions.stream().anyMatch(each -> hears(each.peer))) {
+            all.addAll(cutOffLocks.all());
+        }
+        return all;
     }
 
     /** Returns true if a peer runs, and messages pass in both directions. */
@@ -273,19 +278,23 @@ public abstract class Instance extends Node implements LockingDatabase {
         end(session);
     }
 
-    /** Ends a connection that a partition has broken. A client with a time limit of its own goes on waiting. */
-    final void cutOff(SqlSession session) {
+    /**
+     * Ends a connection that a partition has broken. A client with a time limit of its own goes on waiting.
+     *
+     * @param noticed true if the server's keep-alive has found the break. Otherwise the server still holds the session's locks.
+     */
+    final void cutOff(SqlSession session, boolean noticed) {
         session.connection.silent = true;
-        if (session.connection.deadAfterNanos == 0 && silence(session.connection) <= world.connectionTimeout()) {
-            drop(session);
-            return;
-        }
         sessions.remove(session);
-        if (!session.commits()) {
+        if (!session.commits() && (noticed || !cutOffLocks.keep(session))) {
             session.releaseLocks();
         }
-        session.die();
-        deadConnection(session).afterPartition(session.connection);
+        if (session.connection.deadAfterNanos == 0 && silence(session.connection) <= world.connectionTimeout()) {
+            session.die(world.nominalDelay(this, session.peer));
+        } else {
+            session.die();
+            deadConnection(session).afterPartition(session.connection);
+        }
     }
 
     private DeadConnection deadConnection(SqlSession session) {
@@ -302,6 +311,7 @@ public abstract class Instance extends Node implements LockingDatabase {
             last.releaseLocks();
             end(last);
         }
+        cutOffLocks.releaseAll();
     }
 
     /** Ends every connection of a server whose log has stopped. This also frees the rows of unfinished commits whose clients have left. */
@@ -369,6 +379,7 @@ public abstract class Instance extends Node implements LockingDatabase {
             }
         }
         sessions.clear();
+        cutOffLocks.clear();
         abandoned.clear();
         locks.clear();
         tableLocks.clear();

@@ -487,7 +487,7 @@ public final class SqlSession extends Locker implements ServerEnd {
     @Override
     public void brokeOff() {
         if (!dead && origin == null) {
-            instance.cutOff(this);
+            instance.cutOff(this, false);
         }
     }
 
@@ -542,12 +542,20 @@ public final class SqlSession extends Locker implements ServerEnd {
     }
 
     OrphanedLocks orphanedLocks() {
-        TimerLane lane = passesCheck() ? null : instance.keepAlive(this);
+        return passesCheck() ? locks(null, null) : locksUntilKeepAlive();
+    }
+
+    /** Returns its locks, with the timeout that releases them if its client never answers. */
+    OrphanedLocks locksUntilKeepAlive() {
+        return locks(instance.keepAliveSetting(this), instance.keepAlive(this));
+    }
+
+    private OrphanedLocks locks(String setting, TimerLane lane) {
         return new OrphanedLocks(
                 usedPlan,
                 usedAccesses,
                 config.locksReads,
-                passesCheck() ? null : instance.keepAliveSetting(this),
+                setting,
                 lane == null ? Long.MAX_VALUE : lane.lengthNanos(),
                 keepAlive.pending() ? idleSinceNanos : instance.now());
     }
@@ -565,7 +573,7 @@ public final class SqlSession extends Locker implements ServerEnd {
         }
         instance.logOrphanedLocks(this);
         if (origin == null) {
-            instance.cutOff(this);
+            instance.cutOff(this, true);
         } else {
             instance.drop(this);
         }

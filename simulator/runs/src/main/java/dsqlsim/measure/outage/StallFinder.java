@@ -156,7 +156,8 @@ final class StallFinder {
         boolean fine = withinNanos < RULES.windowNanos() && marginNanos <= withinNanos / FINE_STEPS;
         long normalNanos = 0;
         List<Period> stalls = new ArrayList<>();
-        // After a failure, a request can be in its backoff or in the client's work when the run ends. No attempt is overdue then.
+        // After a failure, a request can be in its backoff or in the client's work when the run ends. No attempt is
+        // overdue then.
         for (int i = 0; i < gaps.size() + (unfinished || current.hasFailure ? 1 : 0); i++) {
             SuccessGap gap = gap(i);
             long to = Math.min(gap.to, gap.endNanos);
@@ -175,7 +176,8 @@ final class StallFinder {
                     && !(slow.mayExplainGap(new Period(gap.from, to)) && isUsualWhenSlow(gap))) {
                 boolean sinceFault = injected >= Math.max(0, gap.startNanos - withinNanos)
                         && gap.from - injected < RULES.lastingNanos();
-                stalls.add(new Period(sinceFault ? injected : gap.from, i == gaps.size() && unfinished ? FaultWindows.NEVER : to));
+                stalls.add(new Period(
+                        sinceFault ? injected : gap.from, i == gaps.size() && unfinished ? FaultWindows.NEVER : to));
             }
         }
         return stalls;

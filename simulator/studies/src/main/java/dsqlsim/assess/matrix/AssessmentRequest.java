@@ -85,8 +85,7 @@ public record AssessmentRequest(
     }
 
     private Optional<String> unknownRow(List<SystemFile> systems) {
-        List<String> known =
-                systems.get(0).rowNames();
+        List<String> known = systems.get(0).rowNames();
         return only.stream()
                 .filter(each -> !known.contains(each))
                 .findFirst()

@@ -1,6 +1,5 @@
 package dsqlsim.assess.matrix;
 
-import java.util.function.Predicate;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.matrix.FailureTarget.RunStyle;
 import dsqlsim.compare.Objectives;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Lists the rows of the matrix for one system: the standard failures, and then each fault of its file. */
