@@ -69,6 +69,17 @@ class FoundSystemsTest {
         new OneFigurePerStateTest().checkStored("rerouted-twice", "workload-without-commits", "card-of-a-degradation");
     }
 
+    /** After the failover, the restarts reach the new writer. Without the region's outage, they never do. */
+    @Test
+    void aRepeatingFaultIsChargedWithItsOutagesAfterAFailover() throws Exception {
+        StoredSystem stored = StoredSystem.read("restarts-after-a-failover");
+        new HeadlineAgreesTest().checkStored("restarts-after-a-failover");
+        LoggedRun run = new LoggedRun(
+                stored.system().withFault() + stored.draws().get(1) + "objectives: {rto: 30s}\n", "duration=200s");
+
+        assertThat(run.result.faults().get(0).downtime().seconds()).isBetween(42.0, 50.0);
+    }
+
     @Test
     void aConnectionBreaksDuringACacheLookup() throws Exception {
         new NoSuccessWithoutPathTest().checkStored("cache-lookup");

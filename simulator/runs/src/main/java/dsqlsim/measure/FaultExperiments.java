@@ -42,6 +42,7 @@ import java.util.function.IntPredicate;
  *
  * <ol>
  *   <li>A fault whose outage overlaps a later fault is measured in the run without the later faults.
+ *   <li>Its occurrences after a later fault also count as they were, because that fault can have changed the system.
  *   <li>A fault is not charged with an outage that the run without it has too.
  *   <li>A fault that begins during the outage of another is also run alone, because that outage hides its effect.
  *   <li>A fault that takes an outage beyond the objectives of all faults involved is charged with the whole outage.
@@ -167,9 +168,39 @@ public final class FaultExperiments {
         inContext.contributed.forEach(contributions::add);
         FaultRecovery alone = inContext.hidden && !inContext.sufficient ? inContext.alone() : null;
         FaultRecovery worst = alone != null && alone.isWorseThan(recovery) ? alone : recovery;
+        if (control != null) {
+            worst = withLaterOccurrences(fault, worst);
+        }
         FaultRecovery written = control == null && alone == null ? worst : withEveryOutage(fault);
         long savedNanos = worst.provenNanos() - written.provenNanos();
         return savedNanos > plan.faults().get(fault).withinNanos() ? written : worst;
+    }
+
+    /**
+     * Returns the recovery from the occurrences that follow a later fault, if it is worse than a measured one. That fault can have changed
+     * the system, and it is no suspect of their outages once it has ended.
+     */
+    private FaultRecovery withLaterOccurrences(int fault, FaultRecovery measured) {
+        RunOutages run = main.get(fault);
+        long laterNanos = starts.higherKey(firstAt[fault]);
+        if (run.injectionsOf(fault).stream().noneMatch(each -> each.at() > laterNanos)) {
+            return measured;
+        }
+        FaultRecovery repeated = FaultRecovery.of(run, fault, Set.of(), (series, outages, decisive) -> {
+            List<Charge> charges = new ArrayList<>();
+            for (SuspectedOutage each : timing(run, fault).suspecting(fault, series, outages)) {
+                Injection own = each.suspect(fault);
+                long from = Math.max(run.onset(series.id(), each.outage), own.at());
+                if (each.suspects.size() == 1 && from < each.outage.to()) {
+                    charges.add(new Charge(
+                            series.profile().part(each.outage, from, each.outage.to()), List.of(own), NEVER));
+                }
+            }
+            return charges;
+        });
+        boolean undecided = measured.isWithinObjective() && !repeated.doubts().isEmpty();
+        boolean follows = repeated.charges().anyMatch(each -> each.outage().from() > laterNanos);
+        return follows && (undecided || repeated.isWorseThan(measured)) ? repeated : measured;
     }
 
     private FaultRecovery withEarlierParts(int fault, FaultRecovery own) {
