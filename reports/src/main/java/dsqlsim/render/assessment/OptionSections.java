@@ -89,7 +89,7 @@ public final class OptionSections {
                     .filter(each -> changesDatabase(option) && FailureNames.is(each.failure(), "region"))
                     .flatMap(each -> CellStates.sentence(each, "With the fix, after", result).stream())
                     .map(each -> each.replaceAll(" \\(before: [^)]*\\)", ""));
-            Stream.concat(state, option.caveats().stream())
+            Stream.concat(state, caveats(option, room))
                     .reduce((one, other) -> one + " " + other)
                     .ifPresent(each -> blocks.add(new ReportText(each)));
         }
@@ -123,6 +123,14 @@ public final class OptionSections {
     /** A patch is shown whole or not at all, because a part of it fixes nothing. */
     private static boolean fits(RemedyOption option, int room) {
         return edits(option).lines().size() <= 4 * room;
+    }
+
+    /** The shortest summary refers to the document for the lines to change, which include the edits of a move to another architecture. */
+    private static Stream<String> caveats(RemedyOption option, int room) {
+        List<String> edits = room > 1 || fits(option, room)
+                ? List.of()
+                : option.changed().system().changes();
+        return option.caveats().stream().filter(each -> edits.stream().noneMatch(each::contains));
     }
 
     private boolean changesDatabase(RemedyOption option) {

@@ -28,7 +28,7 @@ public final class FaultDelay {
             if (each.arrivals() instanceof ArrivalsSpec.Closed closed
                     && closed.think().isConstant()
                     && closed.think().median() <= MAX_THINK_NANOS) {
-                thinkNanos = Math.max(thinkNanos, closed.think().median());
+                thinkNanos = Math.max(thinkNanos, (double) closed.think().median());
             }
         }
         // With a long think time, the planned time may be that of a burst. Every second replication keeps it.

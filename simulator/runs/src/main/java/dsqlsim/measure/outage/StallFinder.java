@@ -158,7 +158,7 @@ final class StallFinder {
         List<Period> stalls = new ArrayList<>();
         // After a failure, a request can be in its backoff or in the client's work when the run ends. No attempt is
         // overdue then.
-        for (int i = 0; i < gaps.size() + (unfinished || current.hasFailure ? 1 : 0); i++) {
+        for (int i = 0; i < gaps.size() + (unfinished || (current.hasFailure && successes > 0) ? 1 : 0); i++) {
             SuccessGap gap = gap(i);
             long to = Math.min(gap.to, gap.endNanos);
             long injected = windows.last(gap.from);
