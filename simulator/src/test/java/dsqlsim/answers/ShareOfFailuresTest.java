@@ -103,7 +103,7 @@ class ShareOfFailuresTest implements AnswerProperty {
                 dsqlsim: 1
                 duration: 70s
                 topology: {architecture: aurora-multi-az, regions: [us-east-1]}
-                settings: {engine.isolation: repeatable-read}
+                settings: {engine.isolation: repeatable-read, engine.abandoned-connect-share: 100%}
                 workload: [{arrivals: 100/s, timeout: 100ms, retry: none, transactions: {writes: 1, work: 5ms}, keys: {space: 10}}]
                 faults: [{at: 15s, for: 300ms, every: 5s, pause: {role: writer}}]
                 """;
@@ -113,6 +113,7 @@ class ShareOfFailuresTest implements AnswerProperty {
                 .flatExtracting(each -> each.parts().keySet())
                 .contains("fault")
                 .doesNotContain("contention");
+        assertThat(fault.downtime().seconds()).as("a pause of 300 ms").isLessThan(1);
     }
 
     private static RunResult run(long seed, String... overrides) throws InvalidScenario {

@@ -195,7 +195,7 @@ class EndpointMovesTest {
                     worker(OTHER, UNNAMED, 0, END, 200);
                     for (int i = 0; i < workers; i++) {
                         worker(LOST, name, 0, FAULT, 400);
-                        worker(OTHER, name, FAULT + 600 + 300 * i, END, 400);
+                        worker(OTHER, name, FAULT + 600 + 300L * i, END, 400);
                     }
                     failedLogins(name, triesUntil, 400);
                     assertThat(verdict())

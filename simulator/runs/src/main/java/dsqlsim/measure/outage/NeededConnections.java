@@ -22,8 +22,9 @@ record NeededConnections(ServiceProfile profile, List<SeriesOutages> transaction
         List<ServiceOutage> parts = new ArrayList<>();
         ServiceOutage rest = outage;
         for (long at = windows.next(outage.from() + 1); at < outage.lastEvidence(); at = windows.next(at + 1)) {
-            long last = grid.lastUnservedBefore(at);
-            long next = grid.firstUnservedFrom(at);
+            // An attempt can start just before the injection that holds it up.
+            long last = grid.lastUnservedBefore(at - profile.withinNanos());
+            long next = grid.firstUnservedFrom(at - profile.withinNanos());
             if (last < rest.from()
                     || next > outage.lastEvidence()
                     || !windows.injections().touching(at - 1, at - 1).isEmpty()) {
@@ -32,6 +33,9 @@ record NeededConnections(ServiceProfile profile, List<SeriesOutages> transaction
             long end = Math.min(at, next);
             ServiceOutage first = whileNeeded(new ServiceOutage(
                     rest.from(), end, last, grid.sample(new Period(rest.from(), end)), rest.detectors()));
+            if (first.to() == end && end - last > profile.withinNanos() && servesIn(new Period(last, end))) {
+                first = profile.part(first, first.from(), last);
+            }
             if (first.to() < end) {
                 parts.add(first);
                 rest = profile.part(rest, next, rest.to());
@@ -50,10 +54,7 @@ record NeededConnections(ServiceProfile profile, List<SeriesOutages> transaction
                 .mapToLong(ServiceOutage::to)
                 .reduce(outage.from(), Math::max);
         Period rest = new Period(back, outage.to());
-        boolean servedAgain = outage.to() - back > profile.withinNanos()
-                && transactions.stream()
-                        .map(each -> each.profile().grid().sample(rest))
-                        .anyMatch(each -> each.unserved() < each.requests());
+        boolean servedAgain = outage.to() - back > profile.withinNanos() && servesIn(rest);
         if (!servedAgain) {
             return outage;
         }
@@ -65,5 +66,11 @@ record NeededConnections(ServiceProfile profile, List<SeriesOutages> transaction
         return outage.endsInSilence(profile.runEnd())
                 ? profile.part(outage, outage.from(), outage.lastEvidence())
                 : outage;
+    }
+
+    private boolean servesIn(Period period) {
+        return transactions.stream()
+                .map(each -> each.profile().grid().sample(period))
+                .anyMatch(each -> each.unserved() < each.requests());
     }
 }
