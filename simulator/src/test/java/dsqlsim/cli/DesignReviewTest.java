@@ -192,6 +192,7 @@ class DesignReviewTest {
     }
 
     @Test
+    @Tag("long")
     void aSelfManagedDesignShowsItsOperatorItsCostItemsAndWhyItStaysDown() throws IOException {
         String server = """
                 dsqlsim: 1
