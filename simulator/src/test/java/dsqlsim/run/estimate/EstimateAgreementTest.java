@@ -246,6 +246,46 @@ class EstimateAgreementTest {
         assertThat(estimate.expectations().get(1).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
+    /** One peak of the lag fills a sample. The exact run has a p90 of 171 ms. */
+    @Test
+    @Tag("long")
+    void aPeakInOneSampleMissesNoLimitOnTheLag() throws Exception {
+        RunResult estimate = run(
+                system(1527, 27),
+                "  - replication-lag.p90 <= 172ms\n  - replication-lag.p90 < 5s\n  - replication-lag.p50 > 5s\n",
+                List.of(Scenario.ESTIMATE + "=on", BUDGET + "=2500000"));
+
+        assertThat(estimate.expectations().get(1).value()).isGreaterThan(0.5);
+        assertThat(estimate.expectations().subList(1, 4))
+                .extracting(each -> each.verdict())
+                .containsExactly(Verdict.UNKNOWN, Verdict.MET, Verdict.MISSED);
+    }
+
+    /** In the estimate, half of the clients use a stale address for 16 s, and their retries are slow. The exact p99 is 207 ms. */
+    @Test
+    @Tag("long")
+    void retriesAtAStaleAddressMissNoPercentile() throws Exception {
+        String text = """
+                dsqlsim: 1
+                seed: 558
+                duration: 150s
+                topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+                settings: {aurora.dns-ttl: 30s, aurora-global.dns-update: 5s}
+                workload:
+                  - {name: api, region: us-east-1, arrivals: 700/s, transactions: {reads: 1, writes: 1}, timeout: 1s,
+                     connections: {pool: 60, max-age: 30m}}
+                faults: [{at: 21s, for: 25s, region-outage: us-east-1}]
+                operations: [{at: 23s, failover: {to: us-east-2}}]
+                """;
+        RunResult estimate = run(
+                text,
+                "expect: [latency.transaction.p99 <= 208ms]\n",
+                List.of(Scenario.ESTIMATE + "=on", BUDGET + "=1000000"));
+
+        assertThat(estimate.expectations().get(0).value()).isGreaterThan(0.5);
+        assertThat(estimate.expectations().get(0).verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+
     /** The exact run is down during the packet loss, so its median is that of the time before. */
     @Test
     @Tag("long")

@@ -81,7 +81,7 @@ public final class CloseCalls {
         this.sample = limits.result();
         this.measures = measures;
         this.weight = weight;
-        this.ranges = new MetricRanges(limits, measures, weight);
+        this.ranges = new MetricRanges(limits, measures, weight, gaps);
     }
 
     /** Returns true if the exact run could reverse a copy's pass of its objectives. The caller has tested the copy's limits. */

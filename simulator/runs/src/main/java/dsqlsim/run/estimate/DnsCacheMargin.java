@@ -28,10 +28,9 @@ record DnsCacheMargin(Scenario scenario, RunResult sample) {
         for (FaultResult fault : faults) {
             for (RecoveryTime time : fault.rto()) {
                 if (needsNewAddress(time)) {
-                    double cached = Math.min(RecoveryPhase.DNS.secondsIn(Outages.parts(time)), ttlSeconds());
                     // A backlog grows in proportion to the wait before it.
                     double growth = totalSeconds(time) / secondsBeforeBacklog(time);
-                    least = Math.min(least, Math.max(0, seconds - growth * cached));
+                    least = Math.min(least, Math.max(0, seconds - growth * cachedSeconds(time)));
                     most = Math.max(most, Math.min(seconds, totalSeconds(time)) + growth * ttlSeconds());
                 }
             }
@@ -39,10 +38,22 @@ record DnsCacheMargin(Scenario scenario, RunResult sample) {
         return new MeasuredRange(least, most);
     }
 
-    /** Returns true if the cache can change an outage by more than a share of its length. */
+    /** Returns true if the cache can change an outage by more than a share of its length without the cache. */
     boolean exceeds(FaultResult fault, double share) {
         return fault.rto().stream()
-                .anyMatch(each -> needsNewAddress(each) && ttlSeconds() > share * secondsBeforeBacklog(each));
+                .anyMatch(each -> needsNewAddress(each) && ttlSeconds() > share * (secondsBeforeBacklog(each) - cachedSeconds(each)));
+    }
+
+    /** Returns the longest time for which some clients can use an old address while others are served. */
+    double staleSeconds() {
+        return ttlSeconds()
+                * sample.faults().stream()
+                        .filter(fault -> fault.rto().stream().anyMatch(this::needsNewAddress))
+                        .count();
+    }
+
+    private double cachedSeconds(RecoveryTime time) {
+        return Math.min(RecoveryPhase.DNS.secondsIn(Outages.parts(time)), ttlSeconds());
     }
 
     /** A sample has no DNS phase if its first lookup happened to follow the move of the endpoint. */

@@ -20,7 +20,7 @@ import java.util.Objects;
 /** Bounds the figures of the exact run from those of an estimate. */
 final class MetricRanges {
     /** The factor by which a downtime, a loss or a count of failures can differ in the exact run. */
-    private static final double ERROR = 1.5;
+    static final double ERROR = 1.5;
 
     /** The same for the figures of a steady load: latency, throughput, cost and the use of a pool. */
     static final double STEADY_ERROR = 1.15;
@@ -39,14 +39,16 @@ final class MetricRanges {
     private final Measures measures;
     private final double weight;
     private final DnsCacheMargin cache;
+    private final TimeRanges times;
 
-    MetricRanges(CopyLimits limits, Measures measures, double weight) {
+    MetricRanges(CopyLimits limits, Measures measures, double weight, SampleGaps gaps) {
         this.limits = limits;
         this.scenario = limits.copy();
         this.sample = limits.result();
         this.measures = measures;
         this.weight = weight;
         this.cache = new DnsCacheMargin(scenario, sample);
+        this.times = new TimeRanges(scenario, measures, gaps);
     }
 
     /** Returns the values that a metric can have in the exact run. */
@@ -120,21 +122,22 @@ final class MetricRanges {
         if (unit != Unit.DURATION) {
             return unit == Unit.COUNT ? failures(value, of) : share(value, of);
         }
-        double heartbeat =
-                metric.startsWith("read-wait") ? scenario.settings().scale().heartbeatNanos() / 1e9 : 0;
-        // A percentile jumps if the requests of an outage make up about as much as its tail.
-        double factor = metric.endsWith(".p50") ? STEADY_ERROR : ERROR * ERROR;
-        return new MeasuredRange(
-                measures.withTails(ERROR)
-                                        .range(metric, of.arguments(), of.phase())
-                                        .least()
-                                / factor
-                        - heartbeat,
-                measures.withTails(1 / ERROR / factor)
-                                        .range(metric, of.arguments(), of.phase())
-                                        .most()
-                                * factor
-                        + heartbeat);
+        return times.range(of, cachedShare(of));
+    }
+
+    /** Returns the share of the served requests that can meet a stale DNS answer in only one of the two runs. */
+    private double cachedShare(Expectation of) {
+        if (weight == 1 || isSteady(of) || !of.metric().startsWith("latency.")) {
+            return 0;
+        }
+        double requests = cache.staleSeconds()
+                * offered(of, Expectation.WHOLE)
+                / sample.run().simulated();
+        return requests / Math.max(1, offered(of, of.phase()) * value("availability", of));
+    }
+
+    private static boolean isSteady(Expectation of) {
+        return of.phase().equals("before") || of.phase().startsWith("settled ");
     }
 
     /** A sample that loses many commits shows that the exact run loses some. */
@@ -177,11 +180,10 @@ final class MetricRanges {
     }
 
     private MeasuredRange failures(double count, Expectation of) {
-        boolean steady = of.phase().equals("before") || of.phase().startsWith("settled ");
         double seconds = sample.faults().stream()
                 .mapToDouble(each -> each.downtime().seconds())
                 .sum();
-        double rate = steady ? 0 : offered(of, Expectation.WHOLE) / sample.run().simulated();
+        double rate = isSteady(of) ? 0 : offered(of, Expectation.WHOLE) / sample.run().simulated();
         // After a fault, reads succeed for up to two sparse heartbeats. Their commits then fail, although the real ones
         // only wait.
         double spurious = Math.min(

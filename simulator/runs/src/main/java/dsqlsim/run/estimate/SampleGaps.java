@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param whyNoPass the reason why no objective and no expectation passes, as a clause; null without one
  * @param whyNoMiss the reason why no expectation fails; null without one
+ * @param skippedTime true if a steady period was sampled
  * @param skippedChange true if service changed between two samples
  * @param skippedBacklog true if time was skipped while a fault held replication back
  * @param slowedSurge true if a surge met injected slowness, and no control run showed the latency of the surge alone
@@ -22,10 +23,11 @@ import org.jspecify.annotations.Nullable;
 record SampleGaps(
         @Nullable String whyNoPass,
         @Nullable String whyNoMiss,
+        boolean skippedTime,
         boolean skippedChange,
         boolean skippedBacklog,
         boolean slowedSurge) {
-    static final SampleGaps NONE = new SampleGaps(null, null, false, false, false);
+    static final SampleGaps NONE = new SampleGaps(null, null, false, false, false, false);
     static final String SKIPPED_BACKLOG = "time was skipped while a fault held replication back";
 
     /** Reads the gaps of a finished run. {@code realLoadBudget} is the setting with which its load would not be scaled. */
@@ -51,6 +53,7 @@ record SampleGaps(
         return new SampleGaps(
                 untrusted.orElse(whyNoPass),
                 firstReason(rare.stream().filter(RareType::occurred).toList()),
+                !weights.periods().isEmpty(),
                 skippedChange,
                 backlog,
                 sampled && hasSlowedSurge(copy.faults()));

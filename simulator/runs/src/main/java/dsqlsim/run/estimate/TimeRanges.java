@@ -1,0 +1,50 @@
+package dsqlsim.run.estimate;
+
+import dsqlsim.metric.Measures;
+import dsqlsim.random.Distribution;
+import dsqlsim.report.MeasuredRange;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.Scenario.Expectation;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Bounds a percentile or the mean of a series of times in the exact run. */
+record TimeRanges(Scenario scenario, Measures measures, SampleGaps gaps) {
+    /** A sample can contain a peak of the replication lag up to this quantile. */
+    private static final double PEAK = 0.9999;
+
+    /** {@code uncertain} is the share of the times that can be slow in only one of the two runs. */
+    MeasuredRange range(Expectation of, double uncertain) {
+        String metric = of.metric();
+        double heartbeat =
+                metric.startsWith("read-wait") ? scenario.settings().scale().heartbeatNanos() / 1e9 : 0;
+        // A percentile jumps if the requests of an outage make up about as much as its tail.
+        double factor = metric.endsWith(".p50") ? MetricRanges.STEADY_ERROR : MetricRanges.ERROR * MetricRanges.ERROR;
+        double tail = tail(metric);
+        double shift = uncertain / tail;
+        double least = withTails(of, MetricRanges.ERROR + shift).least() / factor - heartbeat;
+        double most = withTails(of, 1 / MetricRanges.ERROR / factor - shift).most() * factor + heartbeat;
+        // One peak of a random lag can fill a sample, and the samples can miss every peak.
+        return randomLag()
+                .filter(lag -> gaps.skippedTime() && metric.startsWith("replication-lag"))
+                .map(lag -> new MeasuredRange(
+                        least - lag.quantile(PEAK) / 1e9, Math.max(most, lag.quantile(1 - tail) / 1e9 * factor)))
+                .orElse(new MeasuredRange(least, most));
+    }
+
+    private MeasuredRange withTails(Expectation of, double factor) {
+        return measures.withTails(factor).range(of.metric(), of.arguments(), of.phase());
+    }
+
+    /** Returns the share of the times above a percentile. A mean counts as p90. */
+    private static double tail(String metric) {
+        return metric.endsWith(".p50") ? 0.5 : metric.endsWith(".p99") ? 0.01 : 0.1;
+    }
+
+    private Optional<Distribution> randomLag() {
+        return Stream.of("aurora-global.lag", "active-active-lww.lag")
+                .filter(each -> each.startsWith(scenario.topology().design().name() + "."))
+                .map(scenario.settings()::distribution)
+                .findFirst();
+    }
+}
