@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsqlsim.report.RunResult;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A DNS record without a health check keeps the traffic of its own region only. */
 @Tag("slow")
@@ -35,12 +35,10 @@ class UncheckedRecordTest {
         assertThat(result.faults().get(0).downtime().seconds() < 40).isEqualTo(recovers);
     }
 
-    @Test
-    void aWrongRegionIsReported() {
-        assertThatThrownBy(() -> Told.scenario(TEXT, "route53.unchecked=us-east-1 us-eats-2"))
-                .hasStackTraceContaining("not 'us-eats-2'");
-        assertThat(Told.run(TEXT, "workload.app.application={standby: us-east-2}", "route53.unchecked=eu-west-1")
-                        .warnings())
-                .anyMatch(each -> each.contains("route53.unchecked names eu-west-1"));
+    @ParameterizedTest
+    @ValueSource(strings = {"us-eats-2", "eu-west-1"})
+    void aRegionOutsideTheTopologyIsRefused(String region) {
+        assertThatThrownBy(() -> Told.scenario(TEXT, "route53.unchecked=us-east-1 " + region))
+                .hasStackTraceContaining("not '" + region + "'");
     }
 }

@@ -1,5 +1,6 @@
 package dsqlsim.refit;
 
+import dsqlsim.scenario.UncheckedRegions;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.fault.Fault;
@@ -53,7 +54,7 @@ final class PortedFile {
         this.places = original.topology().places();
         this.file = OverrideEdit.fileOf(original);
         moveTopology(regions);
-        moveSettings();
+        moveSettings(regions.stream().filter(each -> !removedRegions.contains(each)).toList());
         edits.addAll(new PortedClients(original, to, regions).write(file));
         PortedOrders orders = new PortedOrders(original, to);
         edits.addAll(orders.write(file));
@@ -136,7 +137,7 @@ final class PortedFile {
                 .forEach(each -> zones.map(each).flow());
     }
 
-    private void moveSettings() {
+    private void moveSettings(List<String> regions) {
         YamlMap settings = file.has("settings") ? file.map("settings") : new YamlMap();
         boolean shortForm = to.name().equals(RdsDeployment.SHORT_FORM);
         for (String id : settings.keys()) {
@@ -148,6 +149,7 @@ final class PortedFile {
                 edits.add("does not use the setting " + id);
             }
         }
+        UncheckedRegions.retain(settings, regions);
         CarriedFacts facts = new CarriedFacts(original, to);
         facts.settings.forEach(settings::put);
         edits.addAll(facts.sentences);

@@ -47,6 +47,13 @@ class PortTest {
     }
 
     @Test
+    void aRemovedRegionLosesItsUncheckedRecord() {
+        Port port = Tiny.fit(Tiny.read(AURORA, "route53.unchecked=eu-west-2 eu-west-1"), "dsql-single-region");
+
+        assertThat(port.scenario().settings().text("route53.unchecked")).isEqualTo("eu-west-1");
+    }
+
+    @Test
     void onlyANamedArchitectureGetsASecondRegion() {
         Scenario one = Tiny.read(AURORA, "topology={architecture: aurora-multi-az, regions: {eu-west-1: {zones: 2}}}");
         Port port = Tiny.fit(one, "aurora-global");

@@ -1,5 +1,6 @@
 package dsqlsim.importer.infrastructure;
 
+import dsqlsim.scenario.UncheckedRegions;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.importer.infrastructure.SystemSketch.SketchedFault;
 import dsqlsim.importer.infrastructure.SystemSketch.SketchedRouting;
@@ -301,6 +302,7 @@ final class ScenarioMerge {
             }
             put(settings, id, setting);
         });
+        UncheckedRegions.retain(settings, sketch.regions);
         if (file.get("settings") != settings && !settings.isEmpty()) {
             file.put("settings", settings.blankLine());
         }

@@ -9,7 +9,6 @@ import dsqlsim.fault.Targets;
 import dsqlsim.fault.Targets.FaultScope;
 import dsqlsim.ledger.AssumedValue;
 import dsqlsim.ledger.Assumption;
-import dsqlsim.ledger.AwsRegion;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
@@ -446,10 +445,9 @@ final class ScenarioParser {
                         + ", not '" + text + "'; list it in topology.regions");
                 return Optional.empty();
             }
-            // An option of a study can have fewer regions than its file, so any region of AWS is valid.
             if (assumption.id().equals("route53.unchecked") && !text.equals("none")) {
                 for (String each : text.split(" +", -1)) {
-                    if (!regions.contains(each) && AwsRegion.find(each).isEmpty()) {
+                    if (!regions.contains(each)) {
                         yaml.refuseReference("expected none or regions of the topology, not '" + each + "'");
                         return Optional.empty();
                     }
