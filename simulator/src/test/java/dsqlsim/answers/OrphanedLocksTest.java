@@ -64,6 +64,27 @@ class OrphanedLocksTest {
                 .satisfies(each -> assertThat(each.seconds()).isBetween(least, most));
     }
 
+    /** The clients give up their connections at 25 s. The schema change waits for their transactions until the repair at 60 s. */
+    @ParameterizedTest
+    @CsvSource({"reads, 15", "reads, 35", "writes, 35"})
+    void aSchemaChangeWaitsForTransactionsBehindAPartition(String access, int atSeconds) throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: 80s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload:
+                  - {name: cut, zone: us-east-1b, arrivals: 20/s, transactions: {%s: 1, work: 300ms}, timeout: 2s,
+                     application: {standby: none}}
+                  - {name: other, zone: us-east-1a, arrivals: 10/s, transactions: {writes: 1}, timeout: 2s}
+                faults:
+                  - {at: 10s, for: 50s, partition: {isolate: [us-east-1b], clients: true}}
+                  - {at: %ds, schema-change: {}}
+                """;
+        LoggedRun run = new LoggedRun(text.formatted(access, atSeconds));
+
+        assertThat(run.result.faults().get(1).downtime().seconds()).isBetween(59.0 - atSeconds, 66.0 - atSeconds);
+    }
+
     @Test
     void briefOutagesNameTheLocks() throws IOException {
         assertThat(scripted("--set=duration=480s"))

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Keeps the locks of sessions whose clients gave up their connection in a partition. The client's close does not arrive, so the server
@@ -23,9 +24,10 @@ final class CutOffLocks {
         this.instance = instance;
     }
 
-    /** Keeps the locks of a session that is about to end. Returns false if it has none, or if its client's close can arrive. */
+    /** Keeps the row and table locks of a session that is about to end. Returns false if it has none, or if its client's close can arrive. */
     boolean keep(SqlSession session) {
-        if (session.locksHeld() == 0 || instance.hears(session.peer)) {
+        boolean holdsTable = session.hasUsed(row -> true) && !session.waitsForLock();
+        if ((session.locksHeld() == 0 && !holdsTable) || instance.hears(session.peer)) {
             return false;
         }
         held.put(session, session.locksUntilKeepAlive());
@@ -53,15 +55,24 @@ final class CutOffLocks {
             checkLater(session);
             return;
         }
-        if (expired) {
+        if (expired && (session.locksHeld() > 0 || instance.tableLocks.awaits(session))) {
             instance.logOrphanedLocks(session);
         }
         held.remove(session);
         session.releaseLocks();
     }
 
+    /** Returns the row locks. */
     List<OrphanedLocks> all() {
-        return List.copyOf(held.values());
+        return held.keySet().stream()
+                .filter(each -> each.locksHeld() > 0)
+                .map(held::get)
+                .toList();
+    }
+
+    /** Returns the sessions whose transactions a schema change must still wait for. */
+    Stream<SqlSession> sessions() {
+        return held.keySet().stream();
     }
 
     /** Releases the locks, because the server ends all its sessions. */

@@ -39,7 +39,7 @@ public abstract class Instance extends Node implements LockingDatabase {
     final RowLocks locks = new RowLocks();
     final TableLocks tableLocks = new TableLocks(this);
     final AbandonedSessions abandoned = new AbandonedSessions(this);
-    private final CutOffLocks cutOffLocks = new CutOffLocks(this);
+    final CutOffLocks cutOffLocks = new CutOffLocks(this);
     final ReadDependencies dependencies;
     final TimerLane deadlockLane;
     /** Null where statements wait for locks for ever. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The table locks of one instance. A schema change waits for the transactions that have used its table. From its request on, the
@@ -172,7 +173,9 @@ final class TableLocks {
 
         void enqueue() {
             holders.clear();
-            instance.sessions().stream().filter(this::isAhead).forEach(holders::add);
+            Stream.concat(instance.sessions().stream(), instance.cutOffLocks.sessions())
+                    .filter(this::isAhead)
+                    .forEach(holders::add);
             requests.add(this);
         }
 
