@@ -80,6 +80,26 @@ class FoundSystemsTest {
         assertThat(run.result.faults().get(0).downtime().seconds()).isBetween(42.0, 50.0);
     }
 
+    /** The crash moves the writer into the paused zone. The crash, or a harmless slowdown, still lasts at the second pause. */
+    @ParameterizedTest
+    @ValueSource(strings = {"80s", "30s"})
+    void aRepeatingFaultIsChargedWithItsOutagesDuringALaterFault(String crashLength) throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: 130s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload: [{arrivals: 30/s, transactions: {reads: 1, writes: 1}, timeout: 2s}]
+                faults:
+                  - {at: 10s, for: 2500ms, every: 70s, count: 2, pause: us-east-1b}
+                  - {at: 25s, for: %s, crash: {role: writer}}
+                  - {at: 65s, slow: {role: storage, zone: us-east-1c, factor: x2}}
+                """;
+        LoggedRun run = new LoggedRun(text.formatted(crashLength));
+
+        assertThat(run.result.faults().get(0).downtime().seconds()).isBetween(2.4, 3.0);
+        assertThat(run.result.faults().get(2).downtime().seconds()).isZero();
+    }
+
     @Test
     void aConnectionBreaksDuringACacheLookup() throws Exception {
         new NoSuccessWithoutPathTest().checkStored("cache-lookup");

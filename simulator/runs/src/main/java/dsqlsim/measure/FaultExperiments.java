@@ -178,7 +178,7 @@ public final class FaultExperiments {
 
     /**
      * Returns the recovery from the occurrences that follow a later fault, if it is worse than a measured one. That fault can have changed
-     * the system, and it is no suspect of their outages once it has ended.
+     * the system, so the run without it need not have their outages.
      */
     private FaultRecovery withLaterOccurrences(int fault, FaultRecovery measured) {
         RunOutages run = main.get(fault);
@@ -186,12 +186,15 @@ public final class FaultExperiments {
         if (run.injectionsOf(fault).stream().noneMatch(each -> each.at() > laterNanos)) {
             return measured;
         }
+        FaultInRun written = new FaultInRun(fault, run, new BitSet());
         FaultRecovery repeated = FaultRecovery.of(run, fault, Set.of(), (series, outages, decisive) -> {
             List<Charge> charges = new ArrayList<>();
             for (SuspectedOutage each : timing(run, fault).suspecting(fault, series, outages)) {
                 Injection own = each.suspect(fault);
                 long from = Math.max(run.onset(series.id(), each.outage), own.at());
-                if (each.suspects.size() == 1 && from < each.outage.to()) {
+                if (from < each.outage.to()
+                        && (each.suspects.size() == 1
+                                || (decisive && own.at() > laterNanos && written.triggers(series, each)))) {
                     charges.add(new Charge(
                             series.profile().part(each.outage, from, each.outage.to()), List.of(own), NEVER));
                 }
@@ -311,6 +314,20 @@ public final class FaultExperiments {
 
         FaultRecovery recovery() {
             return FaultRecovery.of(run, fault, asSet(omitted), this);
+        }
+
+        /** Returns true if only this fault was injected during an outage, and the run with all other faults lacks that outage. */
+        boolean triggers(MeasuredSeries series, SuspectedOutage suspected) {
+            if (suspected.suspects.stream()
+                    .anyMatch(each -> timing.meets(each, suspected.incident) != (each.fault() == fault))) {
+                return false;
+            }
+            Recorder control = control(injected(each -> each == fault));
+            if (control == null) {
+                return false;
+            }
+            MeasuredSeries without = outagesIn(control, fault).series(series.id());
+            return counterpart(without, suspected.outage, true) == null && !isChance(series, without, suspected.outage);
         }
 
         /** The recovery in the run without any other fault; null if there is no such run. */
