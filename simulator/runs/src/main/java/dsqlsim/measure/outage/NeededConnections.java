@@ -15,7 +15,7 @@ import java.util.List;
  * @param transactions the outages of the region's reads and writes
  */
 record NeededConnections(ServiceProfile profile, List<SeriesOutages> transactions) {
-    /** Returns the parts of an outage that count, in order. A quiet time between two faults divides it. */
+    /** Returns the parts of an outage that count, in order. A quiet time before the injection that renews the failures divides it. */
     List<ServiceOutage> needed(ServiceOutage outage) {
         FaultWindows windows = profile.windows();
         ServiceGrid grid = profile.grid();
@@ -25,9 +25,8 @@ record NeededConnections(ServiceProfile profile, List<SeriesOutages> transaction
             // An attempt can start just before the injection that holds it up.
             long last = grid.lastUnservedBefore(at - profile.withinNanos());
             long next = grid.firstUnservedFrom(at - profile.withinNanos());
-            if (last < rest.from()
-                    || next > outage.lastEvidence()
-                    || !windows.injections().touching(at - 1, at - 1).isEmpty()) {
+            boolean alone = windows.injections().touching(at - 1, at - 1).isEmpty();
+            if (last < rest.from() || next > outage.lastEvidence() || !(alone || followsInjection(at, next))) {
                 continue;
             }
             long end = Math.min(at, next);
@@ -44,6 +43,13 @@ record NeededConnections(ServiceProfile profile, List<SeriesOutages> transaction
         parts.add(whileNeeded(rest));
         parts.removeIf(each -> each.nanos() <= profile.withinNanos());
         return parts;
+    }
+
+    /** Returns true if a failed attempt follows an injection at once, or follows transactions that were not served since then. */
+    private boolean followsInjection(long at, long attempt) {
+        return attempt - at <= profile.withinNanos()
+                || transactions.stream()
+                        .anyMatch(each -> each.profile().grid().sample(new Period(at, attempt)).unserved() > 0);
     }
 
     /** Ends an outage where transactions were served again, unless connection attempts kept failing. */
