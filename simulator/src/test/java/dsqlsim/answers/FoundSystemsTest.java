@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.assess.matrix.CellMeasurement;
 import dsqlsim.cli.CommandAnswer;
+import dsqlsim.render.summary.Gist;
 import dsqlsim.report.Outages;
 import dsqlsim.report.Verdict;
 import dsqlsim.vocabulary.EventTypes;
@@ -98,6 +99,38 @@ class FoundSystemsTest {
 
         assertThat(run.result.faults().get(0).downtime().seconds()).isBetween(2.4, 3.0);
         assertThat(run.result.faults().get(2).downtime().seconds()).isZero();
+    }
+
+    /** The pool opens connections only after each pause, whether or not the storage node is down. */
+    @Test
+    void aHarmlessLastingFaultJoinsNoOutagesOfNewConnections() throws Exception {
+        LoggedRun run = new LoggedRun("""
+                dsqlsim: 1
+                duration: 60s
+                topology: {architecture: dsql-single-region, regions: [us-east-1]}
+                workload: [{arrivals: 50/s, timeout: 100ms, transactions: {writes: 1}, retry: {attempts: 6, delay: 50ms}}]
+                faults:
+                  - {at: 8s, crash: {role: storage, pick: 0}}
+                  - {at: 15s, for: 300ms, every: 5s, count: 8, pause: {role: query-processor}}
+                """);
+
+        assertThat(run.result.faults()).allMatch(each -> each.downtime().seconds() == 0);
+    }
+
+    @Test
+    void theHeadlineBeginsWithTheOutageThatMissesItsObjective() throws Exception {
+        LoggedRun run = new LoggedRun("""
+                dsqlsim: 1
+                duration: 100s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload: [{arrivals: 30/s, transactions: {writes: 1}, timeout: 2s}]
+                faults:
+                  - {id: brief, at: 10s, for: 2500ms, disruption: application, pause: {role: writer}}
+                  - {id: long, at: 35s, crash: {role: writer}}
+                objectives: {infrastructure: {rto: 2m}, application: {rto: 1s}}
+                """);
+
+        assertThat(Gist.of(run.result)).matches("Fault brief: .* for 2\\.\\d+ s\\. .*Fault long: .*");
     }
 
     @Test

@@ -191,8 +191,13 @@ class RemedyImportTest {
         Path workload = Files.writeString(
                 folder.resolve("app.yaml"),
                 WORKLOAD.formatted(values.containsKey("application") ? "" : ", application: external"));
-        return Assessments.system(
-                ImportedText.of("cloudformation", stack + "@us-east-1,us-east-2", "--into", workload),
-                overrides.toArray(String[]::new));
+        List<Object> arguments =
+                new ArrayList<>(List.of("cloudformation", stack + "@us-east-1,us-east-2", "--into", workload));
+        if (values.containsKey("alarm")) {
+            // No template shows what a custom metric describes.
+            String region = values.get("alarm").equals("Away") ? "us-east-2" : "us-east-1";
+            arguments.addAll(List.of("--value", "Alarm@" + region + ".watches=us-east-1"));
+        }
+        return Assessments.system(ImportedText.of(arguments.toArray()), overrides.toArray(String[]::new));
     }
 }

@@ -216,9 +216,15 @@ public final class Gist {
         List<HeadlinePart> parts = new ArrayList<>();
         Optional<WorstOutage> worst = WorstOutage.ofRun(result).filter(each -> each.seconds() > 0);
         worst.ifPresent(longest -> {
+            Optional<WorstOutage> missed = shorterMiss(result, longest);
+            missed.ifPresent(each -> parts.add(
+                    new HeadlinePart(Harm.ofOutage(each.isTotal()), ofFault(result, each, true) + each.sentence())));
             // A longer degradation must not hide that the service stopped.
             Optional<WorstOutage> stop = longest.isTotal() ? Optional.empty() : longest.longestStop();
-            stop = stop.filter(each -> !each.time().equals(longest.time()));
+            stop = stop.filter(each -> !each.time().equals(longest.time())
+                    && missed.filter(other ->
+                                    other.fault().id().equals(each.fault().id()))
+                            .isEmpty());
             stop.ifPresent(each ->
                     parts.add(new HeadlinePart(Harm.TOTAL_OUTAGE, ofFault(result, each, true) + each.sentence())));
             Optional<String> told = stop.filter(each -> each.fault().equals(longest.fault()))
@@ -229,7 +235,11 @@ public final class Gist {
                     .collect(Collectors.joining());
             parts.add(new HeadlinePart(
                     Harm.ofOutage(longest.isTotal()),
-                    ofFault(result, longest, longest.degraded().isPresent() && !longest.mayStopForAnotherFault())
+                    ofFault(
+                                    result,
+                                    longest,
+                                    missed.isPresent()
+                                            || (longest.degraded().isPresent() && !longest.mayStopForAnotherFault()))
                             + longest.sentence()
                             + others));
         });
@@ -249,6 +259,16 @@ public final class Gist {
                                         + (result.faults().size() > 1 ? " of the " + PeriodTitle.described(fault) : "")
                                         + " is unknown: " + WorstOutage.reason(fault) + ".")));
         return parts;
+    }
+
+    /** Returns the longest outage that misses its objective, if no fault of the run's longest outage does. */
+    private static Optional<WorstOutage> shorterMiss(RunResult result, WorstOutage longest) {
+        List<FaultResult> missed =
+                result.faults().stream().filter(WorstOutage::missesRto).toList();
+        List<String> told = longest.causes().stream().map(FaultResult::id).toList();
+        return missed.stream().anyMatch(each -> told.contains(each.id()))
+                ? Optional.empty()
+                : WorstOutage.of(result, missed).filter(each -> each.seconds() > 0);
     }
 
     private static String withoutOutage(RunResult result) {

@@ -1,6 +1,5 @@
 package dsqlsim.refit;
 
-import dsqlsim.scenario.UncheckedRegions;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.fault.Fault;
@@ -8,6 +7,7 @@ import dsqlsim.ledger.RegionSet;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.RdsInstance;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.UncheckedRegions;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.text.Keywords;
 import dsqlsim.vocabulary.RdsDeployment;
@@ -54,7 +54,8 @@ final class PortedFile {
         this.places = original.topology().places();
         this.file = OverrideEdit.fileOf(original);
         moveTopology(regions);
-        moveSettings(regions.stream().filter(each -> !removedRegions.contains(each)).toList());
+        moveSettings(
+                regions.stream().filter(each -> !removedRegions.contains(each)).toList());
         edits.addAll(new PortedClients(original, to, regions).write(file));
         PortedOrders orders = new PortedOrders(original, to);
         edits.addAll(orders.write(file));

@@ -88,7 +88,11 @@ Resources:
     Type: AWS::Route53::HealthCheck
     Condition: <Route=Never>
     Properties:
-      HealthCheckConfig: {Type: <checks=HTTPS>, RequestInterval: <RequestInterval=30>, FailureThreshold: <FailureThreshold=3>}
+      HealthCheckConfig:
+        Type: <checks=HTTPS>
+        FullyQualifiedDomainName: !GetAtt Balancer.DNSName
+        RequestInterval: <RequestInterval=30>
+        FailureThreshold: <FailureThreshold=3>
   Record:
     Type: AWS::Route53::RecordSet
     Condition: <Route=Never>

@@ -1,6 +1,5 @@
 package dsqlsim.importer.infrastructure;
 
-import dsqlsim.scenario.UncheckedRegions;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.importer.infrastructure.SystemSketch.SketchedFault;
 import dsqlsim.importer.infrastructure.SystemSketch.SketchedRouting;
@@ -10,6 +9,7 @@ import dsqlsim.scenario.ApplicationQuestion;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.OpenFindingList;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.UncheckedRegions;
 import dsqlsim.scenario.ValueOrigin;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.text.UserText;

@@ -49,7 +49,11 @@ record NeededConnections(ServiceProfile profile, List<SeriesOutages> transaction
     private boolean followsInjection(long at, long attempt) {
         return attempt - at <= profile.withinNanos()
                 || transactions.stream()
-                        .anyMatch(each -> each.profile().grid().sample(new Period(at, attempt)).unserved() > 0);
+                        .anyMatch(each -> each.profile()
+                                        .grid()
+                                        .sample(new Period(at, attempt))
+                                        .unserved()
+                                > 0);
     }
 
     /** Ends an outage where transactions were served again, unless connection attempts kept failing. */

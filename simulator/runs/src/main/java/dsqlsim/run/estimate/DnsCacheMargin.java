@@ -41,7 +41,8 @@ record DnsCacheMargin(Scenario scenario, RunResult sample) {
     /** Returns true if the cache can change an outage by more than a share of its length without the cache. */
     boolean exceeds(FaultResult fault, double share) {
         return fault.rto().stream()
-                .anyMatch(each -> needsNewAddress(each) && ttlSeconds() > share * (secondsBeforeBacklog(each) - cachedSeconds(each)));
+                .anyMatch(each -> needsNewAddress(each)
+                        && ttlSeconds() > share * (secondsBeforeBacklog(each) - cachedSeconds(each)));
     }
 
     /** Returns the longest time for which some clients can use an old address while others are served. */

@@ -183,7 +183,8 @@ final class MetricRanges {
         double seconds = sample.faults().stream()
                 .mapToDouble(each -> each.downtime().seconds())
                 .sum();
-        double rate = isSteady(of) ? 0 : offered(of, Expectation.WHOLE) / sample.run().simulated();
+        double rate =
+                isSteady(of) ? 0 : offered(of, Expectation.WHOLE) / sample.run().simulated();
         // After a fault, reads succeed for up to two sparse heartbeats. Their commits then fail, although the real ones
         // only wait.
         double spurious = Math.min(
