@@ -48,6 +48,7 @@ class DoubtsTest {
             rare-type           | SILENT_TYPE         | workload.app.arrivals=200/s            | MISSED
             fault-at-zero       | FAULT_AT_START      | faults.0.at=10s                        | MISSED
             harmless-crash      | UNCERTAIN_OBJECTIVE | faults=[{at: 15s, failover: {to: us-east-2}}] | MISSED
+            young-snapshot      | OMITTED_BEHAVIOUR   | storage.snapshot-age=10s               | MET
             half-restart        | PARTLY_TESTED_FAULT | duration=150s                          | MET
             paused-instance     | PAUSED_INSTANCE     | aurora.acu-range=0.5..8                | MET
             serializable-reader | IMPOSSIBLE_SYSTEM   | workload.app.routing.reads=writer      | MET
@@ -65,6 +66,16 @@ class DoubtsTest {
         assertThat(Gist.of(result)).containsOnlyOnce("This is no PASS").contains(first.text());
         assertThatThrownBy(outcome::meetsExpectations).hasMessageContainingAll("UNKNOWN", first.text());
         assertThat(verdict(text(name), step)).isEqualTo(decided);
+    }
+
+    /** The outage lasts 13 s at the start of a run, and 70 s in a cluster whose snapshot has its usual age. */
+    @Test
+    void theVerdictOnARebuildIsNoBetterInAYoungCluster() throws IOException {
+        String text = text("young-snapshot");
+
+        assertThat(verdict(text, "faults.0.at=300s", "duration=400s")).isEqualTo(Verdict.MISSED);
+        assertThat(verdict(text, "objectives.rto=75s")).isEqualTo(Verdict.MET);
+        assertThat(verdict(text, "topology.cluster=new")).isEqualTo(Verdict.MET);
     }
 
     @ParameterizedTest

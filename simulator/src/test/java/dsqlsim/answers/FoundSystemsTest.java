@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Systems on which a long campaign found a wrong answer. Each is a {@link StoredSystem}. */
@@ -131,6 +132,29 @@ class FoundSystemsTest {
                 """);
 
         assertThat(Gist.of(run.result)).matches("Fault brief: .* for 2\\.\\d+ s\\. .*Fault long: .*");
+    }
+
+    @Test
+    void aStudyWaitsForAPlannedRestore() throws Exception {
+        new ObjectiveOnlyJudgesRowTest().checkStored("planned-restore");
+    }
+
+    /** The operator decides until 30 s, and the restore takes a further minute. */
+    @ParameterizedTest
+    @CsvSource({"faults, 25s, UNKNOWN", "faults, 50s, UNKNOWN", "faults, 130s, MISSED", "operations, 50s, UNKNOWN"})
+    void anUnfinishedRestorePassesNoRpo(String section, String duration, Verdict expected) throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: %s
+                topology: {architecture: dsql-single-region, regions: [us-east-1]}
+                settings: {operator.decision-time: 20s, backup.restore-time: 1m, backup.repoint: 1s, backup.data-size: 1MB}
+                workload: [{arrivals: 5/s, transactions: {writes: 1}, timeout: 2s}]
+                %s: [{at: 10s, restore: {from: backup}}]
+                objectives: {rpo: 0s}
+                """;
+        LoggedRun run = new LoggedRun(text.formatted(duration, section));
+
+        assertThat(run.result.faults().get(0).objective().rpoVerdict()).isEqualTo(expected);
     }
 
     @Test

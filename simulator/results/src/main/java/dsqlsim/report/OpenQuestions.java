@@ -79,7 +79,8 @@ public record OpenQuestions(
     boolean awaitsAction() {
         return pending.stream()
                 .anyMatch(each -> each.kind.equals(DeadlineKind.OPERATION.id())
-                        || each.kind.equals(DeadlineKind.ALARM_ACTION.id()));
+                        || each.kind.equals(DeadlineKind.ALARM_ACTION.id())
+                        || each.kind.equals(DeadlineKind.RESTORE.id()));
     }
 
     /** Returns the doubt of an expectation on this fault's unknown RTO; null if it is none of the listed kinds. */

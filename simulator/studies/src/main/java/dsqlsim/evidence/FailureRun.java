@@ -208,11 +208,11 @@ public final class FailureRun {
             return ofFixedLength(first, followable ? tries.followed(first, limit, shortening) : first);
         }
         Try last = tries.followed(first, limit, shortening);
-        if (!judges() || onlyRestores() || tries.isOpen(last)) {
+        if (!judges() || tries.isOpen(last)) {
             return outcome(first, last);
         }
         last = pastThreats(endsByItself() ? last : pastAlarms(last));
-        if (!watches()) {
+        if (!watches() || onlyRestores()) {
             return outcome(first, last);
         }
         return forWatching.isPresent() && lacksEvidence(last)

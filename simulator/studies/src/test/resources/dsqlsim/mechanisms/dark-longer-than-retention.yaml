@@ -6,6 +6,6 @@ topology: {architecture: dsql-single-region, regions: [us-east-1], shards: 1, pa
 workload:
   - {name: orders, region: us-east-1, arrivals: 5/s, transactions: {reads: 2, writes: 2}, keys: {space: 10000, table: t}, timeout: 1s}
 faults:
-  - {id: dark, at: 20000800us, for: 310s, region-outage: us-east-1}
+  - {id: dark, at: 20000800us, for: 310s, crash: us-east-1}
   - {id: host, at: 20000800us, crash: {role: storage, zone: us-east-1a}}
 settings: {storage.replace-after: never}

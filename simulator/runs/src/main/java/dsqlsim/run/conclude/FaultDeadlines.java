@@ -63,6 +63,10 @@ record FaultDeadlines(FinishedRun run, List<Deadline> pending) {
 
     /** A threat that outlives every fault belongs to the latest one. An operator's response has no downtime of its own. */
     private boolean answersFor(FaultResult fault, Deadline threat, List<FaultResult> faults) {
+        if (threat.kind() == DeadlineKind.RESTORE
+                && (fault.leavesDamage() || !fault.downtime().is(ExtentKind.MEASURED))) {
+            return false; // This fault waits for the restore, so it passes nothing yet.
+        }
         List<FaultResult> causes = faults.stream()
                 .filter(each -> each.noEffect() == null && !each.rto().isEmpty())
                 .toList();

@@ -8,10 +8,12 @@ import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.FaultWindow;
+import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.scenario.OfferedLoad;
 import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.Doubt;
+import dsqlsim.vocabulary.EventTypes;
 import dsqlsim.vocabulary.LimitKind;
 import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.vocabulary.WarningKind;
@@ -21,10 +23,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
-/** Finds the faults with a real outage that the model omits. It would overlap the measured one, so only the longer of the two counts. */
-record OmittedOutages(FinishedRun run) {
+/** Finds the faults with a real outage that the run omits. If that outage overlaps the measured one, only the longer of the two counts. */
+record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
     private static final String DETECTION = "aurora.failover-detect";
+    private static final String SNAPSHOT_AGE = "storage.snapshot-age";
     private static final String TTL = "routing.dns-ttl";
 
     /** Health checks that take longer than the TTL this often already decide a verdict. */
@@ -47,7 +51,45 @@ record OmittedOutages(FinishedRun run) {
                 .forEach(each -> doubts.addAll(standbyStall(each)));
         faults.stream().filter(this::losesApplicationZone).forEach(each -> doubts.addAll(cachedBalancer(each)));
         doubts.addAll(exhaustedConnections(faults));
+        if (!run.stated().topology().newCluster()) {
+            List<Double> rebuilt = events.stream()
+                    .filter(each -> each.type().equals(EventTypes.REPLICA_REPLACED))
+                    .map(SystemEvent::at)
+                    .toList();
+            faults.forEach(each -> doubts.addAll(youngSnapshot(each, rebuilt)));
+        }
         return doubts;
+    }
+
+    /** A rebuilt replica replays only the journal of this run. A cluster that has been in service has more to replay. */
+    private List<Doubt> youngSnapshot(FaultResult fault, List<Double> rebuilt) {
+        Optional<Double> awaited = rebuilt.stream()
+                .filter(at -> fault.rto().stream()
+                        .anyMatch(each -> each.from() != null
+                                && each.seconds() != null
+                                && at > each.from()
+                                && at <= each.from() + each.seconds()))
+                .findFirst();
+        if (awaited.isEmpty()) {
+            return List.of();
+        }
+        Settings settings = run.stated().settings().remembering();
+        double age = settings.nanos(SNAPSHOT_AGE) / 1e9;
+        double began = fault.healed() != null && fault.healed() < awaited.get() ? fault.healed() : fault.at();
+        double further = (age - began) / settings.number("journal.catch-up-rate");
+        if (further <= 0) {
+            return List.of();
+        }
+        Doubt doubt = Doubt.of(
+                        WarningKind.OMITTED_BEHAVIOUR,
+                        "after '" + fault.id() + "', the storage of an older cluster needs up to "
+                                + Figures.duration(further) + " longer to catch up, which this run omits",
+                        "start the fault at " + Figures.duration(age) + " or later, or lower " + SNAPSHOT_AGE)
+                .aboutFault(fault.id());
+        return List.of(
+                doubt.about(LimitKind.DOWNTIME).within(further),
+                doubt.about(LimitKind.AVAILABILITY)
+                        .within(perSecond(run.stated().workloads()) * further));
     }
 
     /** A full server refuses every new connection, also those of requests that need none of the awaited locks. */

@@ -29,7 +29,7 @@ record RunDoubts(FinishedRun run, ResultBuilder builder, Measures measures, RunR
             doubts.addAll(run.stated().doubts());
             doubts.addAll(new ConnectionWarnings(run).doubts());
             doubts.addAll(run.system().doubts());
-            doubts.addAll(new OmittedOutages(run).doubts(faults));
+            doubts.addAll(new OmittedOutages(run, builder.events()).doubts(faults));
             doubts.addAll(LatencyMargins.doubts(run, measures));
             doubts.addAll(new FaultDoubts(run, builder, objectives, alone).all(faults));
         }

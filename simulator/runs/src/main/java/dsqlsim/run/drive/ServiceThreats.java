@@ -39,6 +39,12 @@ public record ServiceThreats(
                         .threatening(Threat.DESPITE_REPAIR));
             }
         }
+        // The move to a restored cluster discards every commit since the restore point.
+        long restoreStep =
+                system.restores() == null ? Outlook.NONE : system.restores().deadlineNanos();
+        if (restoreStep != Outlook.NONE) {
+            all.add(Deadline.at(DeadlineKind.RESTORE, "", null, restoreStep).threatening(Threat.DESPITE_REPAIR));
+        }
         for (int i = 0; i < scenario.around().monitors().size(); i++) {
             addAlarm(
                     all,
@@ -173,6 +179,7 @@ public record ServiceThreats(
                 && switch (deadline.kind()) {
                     case CLOCKS -> FaultTrait.AFFECTS_CLOCKS.holdsFor(action);
                     case OPERATION -> action instanceof Operate;
+                    case RESTORE -> FaultTrait.DATA_RECOVERY.holdsFor(action);
                     case CONNECTION_LIFETIME ->
                         FaultTrait.BLOCKS_CONNECTING.holdsFor(action)
                                 || action.targets().stream().anyMatch(each -> "router".equals(each.role()));
