@@ -135,6 +135,41 @@ class FoundSystemsTest {
     }
 
     @Test
+    void theTimelineNamesTheTimeoutOfTheNetworkForAnUnstatedLimit() throws Exception {
+        new TimelineTimersTest().checkStored("unstated-dead-after");
+    }
+
+    @Test
+    void aFastDetectionReplacesNoHealthyWriter() throws Exception {
+        LoggedRun run = new LoggedRun("""
+                dsqlsim: 1
+                duration: 40s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                settings: {aurora.failover-detect: 200ms}
+                workload: [{arrivals: 10/s, transactions: {writes: 1}, timeout: 2s}]
+                faults: [{at: 20s, crash: {role: writer}}]
+                """);
+
+        assertThat(run.result.events())
+                .filteredOn(each -> each.type().equals(EventTypes.FAILURE_DETECTED))
+                .singleElement()
+                .satisfies(each -> assertThat(each.at()).isBetween(20.0, 20.4));
+    }
+
+    @Test
+    void aQueueOfEndlessRequestsStaysWithinSimulatedTime() throws Exception {
+        LoggedRun run = new LoggedRun("""
+                dsqlsim: 1
+                duration: 20s
+                topology: {architecture: active-active-lww, regions: [us-east-1, us-east-2]}
+                settings: {active-active-lww.request-time: 365d, engine.capacity: 1}
+                workload: [{arrivals: 30/s, transactions: {writes: 1}, timeout: 1s}]
+                """);
+
+        assertThat(run.result.workloads().get(0).transactions().succeeded()).isZero();
+    }
+
+    @Test
     void aStudyWaitsForAPlannedRestore() throws Exception {
         new ObjectiveOnlyJudgesRowTest().checkStored("planned-restore");
     }

@@ -276,7 +276,9 @@ final class MeasuredEvents {
         for (RecoveryTime each : fault.rto()) {
             OutageEvidence.DecidingWait wait = OutageCause.waitOf(each);
             if (wait != null && each.parts().equals(time.parts()) && time.from().equals(each.from())) {
-                if (phase.equals(wait.phase())) {
+                boolean known = wait.setting() == null
+                        || RecoverySteps.of(result).timer(wait.setting()).isPresent();
+                if (phase.equals(wait.phase()) && known) {
                     settings.add(wait.setting());
                 } else {
                     Frozen.list(Outages.evidence(each).waits()).stream()

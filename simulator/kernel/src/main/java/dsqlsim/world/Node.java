@@ -238,11 +238,8 @@ public abstract class Node {
         if (waits > 0) {
             world.observer().queued(queueName(), waits, now);
         }
-        if (slowdowns.isEmpty()) {
-            return servers.admit(now, nanos);
-        }
         long left = Math.max(0, Distribution.MAX_NANOS - waits); // No queue reaches the end of time.
-        return servers.admit(now, Math.min(left, takes(nanos, false, now + waits)));
+        return servers.admit(now, Math.min(left, slowdowns.isEmpty() ? nanos : takes(nanos, false, now + waits)));
     }
 
     /** Does the same for the work of an attempt. In a scale model, the servers also get the work of the attempts that it stands for. */

@@ -1407,7 +1407,7 @@ aurora.reader-lag-per:
   inferred: "'read' follows probabilistically bounded staleness (VLDB 2012)"
 
 aurora.heartbeat:
-  note: Interval between heartbeats from instances to the control plane. Keep it below aurora.failover-detect.
+  note: Interval between heartbeats from instances to the control plane. If it exceeds aurora.failover-detect, half of that time applies.
   duration: 1s
   plausible: 100ms to 2s
 

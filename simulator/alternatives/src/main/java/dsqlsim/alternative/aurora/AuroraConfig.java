@@ -12,6 +12,9 @@ import dsqlsim.vocabulary.RdsDeployment;
 
 /** The constants of a run, read once from the assumption ledger. Durations are in nanoseconds. */
 final class AuroraConfig {
+    /** Limits the work of a run with an almost immediate detection. */
+    private static final long MIN_HEARTBEAT_NANOS = 10_000_000L;
+
     /** Copies of storage, and how many of them a write and a read need. */
     static final int COPIES = 6;
 
@@ -121,8 +124,10 @@ final class AuroraConfig {
         readerSizes = settings.text("aurora.reader-sizes");
         readerLag = settings.distribution("aurora.reader-lag");
         lagPerRead = settings.text("aurora.reader-lag-per").equals("read");
-        heartbeat = Math.max(1, settings.nanos("aurora.heartbeat"));
+        long interval = Math.max(1, settings.nanos("aurora.heartbeat"));
         detect = settings.nanos("aurora.failover-detect");
+        // With rarer heartbeats, the control plane would replace every healthy writer.
+        heartbeat = interval <= detect ? interval : Math.min(interval, Math.max(MIN_HEARTBEAT_NANOS, detect / 2));
         promotionTime = settings.timer(rds ? "rds.promotion-time" : "aurora.promotion-time");
         restartTime = settings.timer("aurora.restart-time");
         rebootTime = settings.timer("aurora.reboot-time");

@@ -31,6 +31,8 @@ import dsqlsim.txn.Deadline;
 import dsqlsim.txn.Deadline.DeadlineKind;
 import dsqlsim.vocabulary.EventTypes;
 import dsqlsim.workload.ApplicationSpec.SwitchKind;
+import dsqlsim.workload.FiredTimers;
+import dsqlsim.workload.PoolPolicy;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -158,10 +160,19 @@ final class EventTimers {
         if (outage.waits() != null) {
             outage.waits().forEach(each -> parameter(each.setting()));
         }
-        if (outage.waitedFor() != null && outage.waitedFor().setting() != null) {
+        if (outage.waitedFor() != null
+                && outage.waitedFor().setting() != null
+                && !followsNetwork(outage.waitedFor().setting())) {
             parameter(outage.waitedFor().setting());
             stated(outage.waitedFor().setting(), outage.waitedFor().value());
         }
+    }
+
+    /** Returns true for a limit on dead connections that is not stated. The network's timeout applies then, and starts earlier. */
+    private boolean followsNetwork(String setting) {
+        return scenario.workloads().stream()
+                .anyMatch(each -> setting.equals("workload." + each.name() + "." + FiredTimers.DEAD_AFTER)
+                        && each.connections().policy().deadAfterNanos() == PoolPolicy.NETWORK);
     }
 
     /** Returns the events with their timers and targets. {@code ofOutages} lists the settings that an outage waited for. */
