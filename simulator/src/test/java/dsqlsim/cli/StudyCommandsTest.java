@@ -110,10 +110,10 @@ class StudyCommandsTest {
             process.destroyForcibly().waitFor();
         }
         assertThat(runs.resolve("000009.parquet")).as("the last batch").doesNotExist();
-        assertThat(run(with(study, kept))).isZero();
+        assertThat(run(with(study, kept))).as("the first point misses its throughput").isOne();
         assertThat(err.toString()).containsPattern("[4-9]0 of 100 runs are in ");
         String whole = folder.resolve("whole").toString();
-        assertThat(run(with(study, whole))).isZero();
+        assertThat(run(with(study, whole))).isOne();
         Map<String, String> files = files(Path.of(kept));
         files.keySet().removeIf(each -> each.endsWith(".part")); // Of the file that was being written.
         assertThat(files).isEqualTo(files(Path.of(whole))).hasSize(15);
