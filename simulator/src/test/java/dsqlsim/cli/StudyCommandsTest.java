@@ -110,7 +110,9 @@ class StudyCommandsTest {
             process.destroyForcibly().waitFor();
         }
         assertThat(runs.resolve("000009.parquet")).as("the last batch").doesNotExist();
-        assertThat(run(with(study, kept))).as("the first point misses its throughput").isOne();
+        assertThat(run(with(study, kept)))
+                .as("the first point misses its throughput")
+                .isOne();
         assertThat(err.toString()).containsPattern("[4-9]0 of 100 runs are in ");
         String whole = folder.resolve("whole").toString();
         assertThat(run(with(study, whole))).isOne();

@@ -1,5 +1,6 @@
 package dsqlsim.run.conclude;
 
+import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Outage;
 import dsqlsim.fault.Partition;
@@ -51,7 +52,8 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
                 .forEach(each -> doubts.addAll(standbyStall(each)));
         faults.stream().filter(this::losesApplicationZone).forEach(each -> doubts.addAll(cachedBalancer(each)));
         doubts.addAll(exhaustedConnections(faults));
-        if (!run.stated().topology().newCluster()) {
+        if (run.architecture().family() == Family.DSQL
+                && !run.stated().topology().newCluster()) {
             List<Double> rebuilt = events.stream()
                     .filter(each -> each.type().equals(EventTypes.REPLICA_REPLACED))
                     .map(SystemEvent::at)
