@@ -174,6 +174,22 @@ class FoundSystemsTest {
         new ObjectiveOnlyJudgesRowTest().checkStored("planned-restore");
     }
 
+    @ParameterizedTest
+    @CsvSource({"50s, UNKNOWN", "200s, MISSED"})
+    void anOpenOutageWithAnUnfinishedRestorePassesNoRpo(String duration, Verdict expected) throws Exception {
+        String text = """
+                dsqlsim: 1
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                settings: {aurora.readers: 0, backup.restore-time: 1m, backup.repoint: 1s, backup.data-size: 1MB, aurora.instance-creation: 5s}
+                workload: [{arrivals: 5/s, transactions: {writes: 1}, timeout: 2s}]
+                faults: [{at: 10s, crash: {role: writer}}, {at: 20s, restore: {from: backup}}]
+                objectives: {rpo: 0s}
+                """;
+        LoggedRun run = new LoggedRun(text, "duration=" + duration);
+
+        assertThat(run.result.faults().get(0).objective().rpoVerdict()).isEqualTo(expected);
+    }
+
     /** The operator decides until 30 s, and the restore takes a further minute. */
     @ParameterizedTest
     @CsvSource({"faults, 25s, UNKNOWN", "faults, 50s, UNKNOWN", "faults, 130s, MISSED", "operations, 50s, UNKNOWN"})

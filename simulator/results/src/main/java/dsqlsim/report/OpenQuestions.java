@@ -83,6 +83,11 @@ public record OpenQuestions(
                         || each.kind.equals(DeadlineKind.RESTORE.id()));
     }
 
+    /** Returns true if a restore is planned or under way. Its end discards the commits since the restore point. */
+    boolean awaitsRestore() {
+        return pending.stream().anyMatch(each -> each.kind.equals(DeadlineKind.RESTORE.id()));
+    }
+
     /** Returns the doubt of an expectation on this fault's unknown RTO; null if it is none of the listed kinds. */
     public ExpectationDoubt expectationDoubt() {
         if (doubt == RtoDoubt.TOO_SHORT) {
