@@ -6,7 +6,9 @@ import dsqlsim.assess.matrix.CellMeasurement;
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.render.summary.Gist;
 import dsqlsim.report.Outages;
+import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.VerdictRules;
 import dsqlsim.vocabulary.EventTypes;
 import java.nio.file.Files;
 import java.util.List;
@@ -188,6 +190,42 @@ class FoundSystemsTest {
         LoggedRun run = new LoggedRun(text, "duration=" + duration);
 
         assertThat(run.result.faults().get(0).objective().rpoVerdict()).isEqualTo(expected);
+    }
+
+    /** Each run ends before its restore discards the commits. Without a restore, the same limits pass. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "true | operations: [{at: 20s, ACTION}]",
+                "false | operations: [{at: 20s, ACTION}]",
+                "true | operations: [{id: a, at: 20s, add-instance: {to: us-east-1}}, {after: a, ACTION}]",
+                "false | operations: [{id: a, at: 20s, add-instance: {to: us-east-1}}, {id: b, after: a, add-instance: {to: us-east-1}}, {after: b, ACTION}]",
+                "true | monitoring: [{region: us-east-1, watches: us-east-1, probe: read, every: 1m, alarm: {period: 1m, breaching: 1 of 1}, reaction: 5m, action: {ACTION}}]"
+            })
+    void noLimitOnLossPassesBeforeAPlannedRestore(boolean outageLasts, String response) throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: 50s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                settings: {aurora.readers: %d, backup.restore-time: 1m, aurora.instance-creation: 10m}
+                workload: [{arrivals: 5/s, transactions: {writes: 1}, timeout: 2s}]
+                faults: [{at: 10s, crash: {role: writer}}]
+                objectives: {rpo: 0s}
+                expect: [rpo == 0s, lost == 0]
+                """.formatted(outageLasts ? 0 : 1);
+
+        RunResult planned = new LoggedRun(text + response.replace("ACTION", "restore: {from: backup}")).result;
+        RunResult without = new LoggedRun(text).result;
+
+        assertThat(VerdictRules.worst(planned.faults(), VerdictRules::rpoVerdict))
+                .isEqualTo(Verdict.UNKNOWN);
+        assertThat(planned.expectations()).allSatisfy(each -> {
+            assertThat(each.verdict()).isEqualTo(Verdict.UNKNOWN);
+            assertThat(each.found()).contains("can still discard commits");
+        });
+        assertThat(without.faults().get(0).objective().rpoVerdict()).isEqualTo(Verdict.MET);
+        assertThat(without.expectations()).allMatch(each -> each.verdict() == Verdict.MET);
     }
 
     /** The operator decides until 30 s, and the restore takes a further minute. */

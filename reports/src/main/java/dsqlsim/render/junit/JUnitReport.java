@@ -120,7 +120,11 @@ public final class JUnitReport {
             cases.add(half(fault, "RTO", objective.rto(), VerdictRules.rtoVerdict(objective), story));
         }
         if (objective.rpo() != null) {
-            cases.add(half(fault, "RPO", objective.rpo(), VerdictRules.rpoVerdict(objective), story));
+            String growing = fault.findings().questions().whyLossCanGrow();
+            String loss = unverified == null && growing != null && VerdictRules.rpoVerdict(objective) == Verdict.UNKNOWN
+                    ? "Not verified: " + growing + ". " + story
+                    : story;
+            cases.add(half(fault, "RPO", objective.rpo(), VerdictRules.rpoVerdict(objective), loss));
         }
         return cases;
     }

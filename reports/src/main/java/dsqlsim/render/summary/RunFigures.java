@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The key figures of a run. Each is that of the worst workload and, with replications, of the worst run. */
 public final class RunFigures {
@@ -172,23 +173,25 @@ public final class RunFigures {
                     lines,
                     shown,
                     judged.equals(shown.value()) ? "" : "; the worst fault's own RTO is " + judged,
-                    faults,
+                    faults.stream().map(each -> each.findings().whyUnverifiedBriefly()),
                     missed);
-            addFailure(lines, figures.get(1), atRisk, faults, missed);
+            Stream<String> lossReasons = faults.stream()
+                    .map(FaultResult::findings)
+                    .flatMap(each -> Stream.of(each.questions().whyLossCanGrow(), each.whyUnverifiedBriefly()));
+            addFailure(lines, figures.get(1), atRisk, lossReasons, missed);
         });
         return lines;
     }
 
     private static void addFailure(
-            List<String> lines, Headline figure, String atRisk, List<FaultResult> faults, boolean missed) {
+            List<String> lines, Headline figure, String atRisk, Stream<String> reasons, boolean missed) {
         if (figure.status() == null
                 || figure.status() == PassStatus.PASS
                 || missed != (figure.status() == PassStatus.FAIL)) {
             return;
         }
-        String unverified = faults.stream()
-                .map(each -> each.findings().whyUnverifiedBriefly())
-                .filter(each -> each != null && !figure.value().equals("unknown"))
+        String unverified = reasons.filter(
+                        each -> each != null && !figure.value().equals("unknown"))
                 .findFirst()
                 .map(each -> ", but " + each)
                 .orElse("");

@@ -75,17 +75,18 @@ public record OpenQuestions(
                 .max(Comparator.comparingLong(PendingChange::duration));
     }
 
-    /** Returns true if an action of an operator or an alarm is pending. Such an action can lose data. */
-    boolean awaitsAction() {
-        return pending.stream()
-                .anyMatch(each -> each.kind.equals(DeadlineKind.OPERATION.id())
-                        || each.kind.equals(DeadlineKind.ALARM_ACTION.id())
-                        || each.kind.equals(DeadlineKind.RESTORE.id()));
+    /** Returns the reason why commits can be lost after the run, as a clause; null if no pending change can lose any. */
+    public String whyLossCanGrow() {
+        if (awaits(DeadlineKind.RESTORE)) {
+            return "the unfinished restore can still discard commits";
+        }
+        return threat().isPresent() && (awaits(DeadlineKind.OPERATION) || awaits(DeadlineKind.ALARM_ACTION))
+                ? "a pending action can still discard commits"
+                : null;
     }
 
-    /** Returns true if a restore is planned or under way. Its end discards the commits since the restore point. */
-    boolean awaitsRestore() {
-        return pending.stream().anyMatch(each -> each.kind.equals(DeadlineKind.RESTORE.id()));
+    private boolean awaits(DeadlineKind kind) {
+        return pending.stream().anyMatch(each -> each.kind.equals(kind.id()));
     }
 
     /** Returns the doubt of an expectation on this fault's unknown RTO; null if it is none of the listed kinds. */

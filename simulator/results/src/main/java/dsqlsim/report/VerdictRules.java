@@ -142,8 +142,7 @@ public final class VerdictRules {
         Verdict measured = limit(allowed, facts.evidence().rpo());
         boolean doubted = verifiesNothing(fault, role)
                 || (loss != null && loss.is(ExtentKind.AT_LEAST))
-                || (role == RunRole.ALONE && facts.questions().awaitsRestore())
-                || (canStillStop(fault, role) && facts.questions().awaitsAction());
+                || (role != RunRole.TRY_OF_STUDY && facts.questions().whyLossCanGrow() != null);
         return doubted ? withoutPass(measured) : measured;
     }
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Adds the pending changes of a finished run to the faults that they concern. */
@@ -35,10 +36,22 @@ record FaultDeadlines(FinishedRun run, List<Deadline> pending) {
                     .toList();
             Set<PendingChange> changes = new LinkedHashSet<>();
             own.forEach(each -> changes.add(change(each, fault)));
+            if (open) {
+                plannedRestore().ifPresent(each -> changes.add(change(each, fault)));
+            }
             OpenQuestions questions = fault.findings().questions().awaiting(List.copyOf(changes));
             all.add(fault.withDetail(detail -> detail.open(questions)));
         }
         return all;
+    }
+
+    /** Returns the next step of a response that leads to a restore, which will discard commits. */
+    private Optional<Deadline> plannedRestore() {
+        return pending.stream()
+                .filter(each -> each.kind() == DeadlineKind.OPERATION || each.kind() == DeadlineKind.ALARM_ACTION)
+                .filter(each -> run.system().pending().plansRestore())
+                .min(Comparator.comparingLong(Deadline::dueNanos))
+                .map(each -> Deadline.at(DeadlineKind.RESTORE, "", null, each.dueNanos()));
     }
 
     /** Returns true for a gradual step, during which some requests succeed although the recovery is not complete. */

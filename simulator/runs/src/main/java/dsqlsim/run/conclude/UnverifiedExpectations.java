@@ -70,13 +70,12 @@ final class UnverifiedExpectations {
                     .draining().stream().map(Deadline::clause).findFirst().orElse(null);
         }
         boolean downtime = DOWNTIME_METRICS.contains(expectation.metric());
+        boolean loss = LimitKind.ofMetric(expectation.metric()) == LimitKind.DATA_LOSS;
         for (FaultResult fault : faults) {
             // The fault that an operation responds to shows what its failure cost.
             boolean response = fault.rto().isEmpty() && fault.rtoUnknown() == null;
             FaultDetail detail = fault.findings();
-            boolean failed = detail.notCompleted() != null
-                    && !failureIntended
-                    && (downtime || LimitKind.ofMetric(expectation.metric()) == LimitKind.DATA_LOSS);
+            boolean failed = detail.notCompleted() != null && !failureIntended && (downtime || loss);
             if (covers(expectation, fault)
                     && !response
                     && (failed
@@ -84,6 +83,9 @@ final class UnverifiedExpectations {
                                     && (detail.failingLoad() != null
                                             || detail.questions().threat().isPresent())))) {
                 return detail.whyUnverifiedBriefly();
+            }
+            if (loss && covers(expectation, fault) && detail.questions().whyLossCanGrow() != null) {
+                return detail.questions().whyLossCanGrow();
             }
         }
         return null;

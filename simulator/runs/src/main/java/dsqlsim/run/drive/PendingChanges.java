@@ -21,6 +21,7 @@ import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The list of what is pending in a run. It decides whether the run may end early, whether a longer one is needed, and whether a PASS has
@@ -67,6 +68,16 @@ public final class PendingChanges {
     /** Returns true if the database may not have noticed the last fault change yet. */
     public boolean changedRecently() {
         return system.world().now() - changedAtNanos < 3 * NOTICE_NANOS;
+    }
+
+    /** Returns true if a runbook or an alarm can still order a restore. */
+    public boolean plansRestore() {
+        return Stream.concat(
+                        system.surroundings().runbook.waiting(),
+                        scenario.around().monitors().stream().map(MonitorSpec::order))
+                .anyMatch(each -> each != null
+                        && each.action().equals("restore")
+                        && !system.operators().hasGiven(each));
     }
 
     /** Returns the steps of the database, the application and the operators. A run does not end early while one is pending. */

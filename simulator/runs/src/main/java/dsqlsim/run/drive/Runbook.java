@@ -191,13 +191,21 @@ public final class Runbook implements Observer {
         return dueNanos.isEmpty() ? Long.MAX_VALUE : dueNanos.peek();
     }
 
-    /** Returns the orders of the steps whose predecessor is running or complete. */
+    /** Returns the orders of the steps that follow a running or complete step, directly or through further steps. */
     Stream<Order> waiting() {
-        return steps.stream()
-                .filter(each -> each.after() != null
-                        && ((completed.contains(each.after()) && !dueNanos.isEmpty())
-                                || running.stream().anyMatch(step -> step.id.equals(each.after()))))
-                .map(ScheduledOrder::order);
+        Set<String> leading = new LinkedHashSet<>(dueNanos.isEmpty() ? Set.of() : completed);
+        running.forEach(each -> leading.add(each.id));
+        for (boolean grew = true; grew; ) {
+            grew = leading.addAll(successors(leading)
+                    .map(ScheduledOrder::id)
+                    .filter(each -> !performed.contains(each))
+                    .toList());
+        }
+        return successors(leading).map(ScheduledOrder::order);
+    }
+
+    private Stream<ScheduledOrder> successors(Set<String> ids) {
+        return steps.stream().filter(each -> each.after() != null && ids.contains(each.after()));
     }
 
     /** One sentence for each step whose predecessor began and did not complete. */
