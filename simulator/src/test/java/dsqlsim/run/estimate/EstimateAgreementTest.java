@@ -286,6 +286,32 @@ class EstimateAgreementTest {
         assertThat(estimate.expectations().get(0).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
+    /** The TTL is short beside the outage, but retries at a stale address would make up most of the mean. */
+    @Test
+    @Tag("long")
+    void aMeanAllowsForRetriesAtAStaleAddress() throws Exception {
+        String text = """
+                dsqlsim: 1
+                seed: 558
+                duration: 300s
+                topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+                settings: {aurora.dns-ttl: 12s, aurora-global.dns-update: 5s}
+                workload:
+                  - {name: api, region: us-east-1, arrivals: 400/s, transactions: {reads: 1, writes: 1}, timeout: 1s,
+                     connections: {pool: 60, max-age: 30m}}
+                faults: [{at: 21s, for: 125s, region-outage: us-east-1}]
+                operations: [{at: 130s, failover: {to: us-east-2}}]
+                """;
+        RunResult estimate = run(
+                text,
+                "expect: [latency.transaction.mean <= 100ms, latency.transaction.mean < 500ms]\n",
+                List.of(Scenario.ESTIMATE + "=on", BUDGET + "=1000000"));
+
+        assertThat(estimate.expectations())
+                .extracting(each -> each.verdict())
+                .containsExactly(Verdict.UNKNOWN, Verdict.MET);
+    }
+
     /** The exact run is down during the packet loss, so its median is that of the time before. */
     @Test
     @Tag("long")

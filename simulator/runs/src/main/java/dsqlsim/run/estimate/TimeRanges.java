@@ -18,18 +18,25 @@ record TimeRanges(Scenario scenario, Measures measures, SampleGaps gaps) {
         String metric = of.metric();
         double heartbeat =
                 metric.startsWith("read-wait") ? scenario.settings().scale().heartbeatNanos() / 1e9 : 0;
+        double slack = heartbeat + (metric.endsWith(".mean") ? uncertain * longest(of) * MetricRanges.ERROR : 0);
         // A percentile jumps if the requests of an outage make up about as much as its tail.
         double factor = metric.endsWith(".p50") ? MetricRanges.STEADY_ERROR : MetricRanges.ERROR * MetricRanges.ERROR;
         double tail = tail(metric);
         double shift = uncertain / tail;
-        double least = withTails(of, MetricRanges.ERROR + shift).least() / factor - heartbeat;
-        double most = withTails(of, 1 / MetricRanges.ERROR / factor - shift).most() * factor + heartbeat;
+        double least = withTails(of, MetricRanges.ERROR + shift).least() / factor - slack;
+        double most = withTails(of, 1 / MetricRanges.ERROR / factor - shift).most() * factor + slack;
         // One peak of a random lag can fill a sample, and the samples can miss every peak.
         return randomLag()
                 .filter(lag -> gaps.skippedTime() && metric.startsWith("replication-lag"))
                 .map(lag -> new MeasuredRange(
                         least - lag.quantile(PEAK) / 1e9, Math.max(most, lag.quantile(1 - tail) / 1e9 * factor)))
                 .orElse(new MeasuredRange(least, most));
+    }
+
+    /** Returns the longest time in the series of a mean. Each uncertain time can be that long. */
+    private double longest(Expectation mean) {
+        return measures.range(mean.metric().replace(".mean", ".max"), mean.arguments(), mean.phase())
+                .least();
     }
 
     private MeasuredRange withTails(Expectation of, double factor) {
