@@ -15,6 +15,13 @@ let address = '';
 let lastEdit = Promise.resolve();
 let pendingEdits = 0;
 
+/** Pressing a button submits a typed value. That edit waits for the release, because it can move the button from under the pointer. */
+let mouseReleased = Promise.resolve();
+addEventListener('mousedown', () => mouseReleased = new Promise(resolve => {
+  addEventListener('mouseup', resolve, {once: true});
+  setTimeout(resolve, 3000); // A menu can swallow the release.
+}));
+
 export const isEdited = () => editor.text !== opened.text;
 
 /** Returns the file that is run, linked and downloaded. An edited file has another name, so that no report names the original. */
@@ -51,7 +58,7 @@ export function edit(name, ...choices) {
     editor.replace(text);
   };
   pendingEdits++;
-  return lastEdit = lastEdit.then(() => apply(choices)).catch(e => e.message).finally(() => pendingEdits--);
+  return lastEdit = lastEdit.then(() => mouseReleased).then(() => apply(choices)).catch(e => e.message).finally(() => pendingEdits--);
 }
 
 addEventListener('beforeunload', event => {

@@ -23,6 +23,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.interactions.Actions;
 
 /** The web UI loses no edit, and claims only what has happened. */
 @Tag("external")
@@ -181,6 +182,22 @@ class LabEditsPageTest {
         driver.executeScript("release()");
         browser.until("localStorage.length");
         assertThat(driver.executeScript(ASKS_BEFORE_CLOSING)).isEqualTo(false);
+    }
+
+    @Test
+    void aTypedValueMovesNothingWhileAButtonIsHeld() {
+        startPage();
+        follow("{}");
+        driver.executeScript("""
+                window.setTimeout = (work, ms) => ms === 3000 || realSetTimeout(work, ms);
+                const send = fetch;
+                window.fetch = (url, options) => (window.edited ||= url === 'api/set', send(url, options));
+                """);
+        typeValue("3ms");
+        new Actions(driver).clickAndHold(element("text-title")).perform();
+        assertThat(driver.executeScript("return window.edited === true")).isEqualTo(false);
+        new Actions(driver).release().perform();
+        browser.until("$('scenario').value.includes('journal.persist: 3ms')");
     }
 
     @Test

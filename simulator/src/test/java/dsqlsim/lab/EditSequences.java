@@ -2,6 +2,8 @@ package dsqlsim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Stopwatch;
+import com.google.common.util.concurrent.Uninterruptibles;
 import dsqlsim.report.Browser;
 import dsqlsim.run.Runs;
 import dsqlsim.run.play.Options;
@@ -13,6 +15,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -65,6 +68,11 @@ public final class EditSequences {
     private static final List<String> PARAMETERS = List.of("journal.persist", "network.zone", "adjudicator.check-time");
     private static final int ACTIONS = 6;
     private static final int BATCH = 25;
+
+    /** A slow user holds a button for this long. The page has time to apply the value that the press submits. */
+    private static final Duration PRESS = Duration.ofMillis(400);
+
+    private static final Duration DOWNLOAD_LIMIT = Duration.ofMinutes(2);
 
     /** More moves of the step slider than the changes of the address that Chromium accepts in ten seconds. */
     private static final int FLOOD = 210;
@@ -496,7 +504,9 @@ public final class EditSequences {
         click("save-scenario");
         File downloads = folder.resolve("downloads").toFile();
         File[] saved;
+        Stopwatch waited = Stopwatch.createStarted();
         do {
+            assertThat(waited.elapsed()).as("the wait for the download").isLessThan(DOWNLOAD_LIMIT);
             Thread.sleep(20);
             saved = downloads.listFiles(each -> each.getName().matches("seed.*\\.(yaml|json)") && each.length() > 0);
         } while (saved.length == 0);
@@ -567,7 +577,11 @@ public final class EditSequences {
                 return target.contains(document.elementFromPoint(...middle)) ? middle : null;
                 """, id);
         assertThat(point).as("the visible middle of %s", id).isNotNull();
+        boolean typed = (Boolean) driver.executeScript("return document.activeElement.id.startsWith('value-')");
         for (String type : List.of("mousePressed", "mouseReleased")) {
+            if (typed && type.equals("mouseReleased")) {
+                Uninterruptibles.sleepUninterruptibly(PRESS);
+            }
             driver.executeCdpCommand(
                     "Input.dispatchMouseEvent",
                     Map.of("type", type, "x", point.get(0), "y", point.get(1), "button", "left", "clickCount", 1));
