@@ -1,4 +1,5 @@
 # The latency rises by 10.7 %, which is just above chance for the 96 requests before the fault. Only the longer run reports it.
+# Five of eight seeds report it in the shorter run.
 # kind: Chance decides whether `diff` reports a change near its tolerance.
 # check: DiffAgreesTest
 # symptom: were unexpected: ["read latency before the fault: worse"]
