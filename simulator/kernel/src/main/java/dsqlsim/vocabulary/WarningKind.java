@@ -82,6 +82,8 @@ public enum WarningKind {
     FAULT_AT_START(DOUBT),
     /** A part of a fault did not happen. */
     PARTLY_TESTED_FAULT(DOUBT),
+    /** An operation or a recovery that can stop service or discard commits was still to come. */
+    UNFINISHED_OPERATION(DOUBT),
     /** A pool had no connection in a degraded zone. */
     UNUSED_ZONE(DOUBT),
     /** An outage may belong to an objective of another type. */

@@ -77,12 +77,17 @@ public record OpenQuestions(
 
     /** Returns the reason why commits can be lost after the run, as a clause; null if no pending change can lose any. */
     public String whyLossCanGrow() {
-        if (awaits(DeadlineKind.RESTORE)) {
+        if (awaitsRestore()) {
             return "the unfinished restore can still discard commits";
         }
         return threat().isPresent() && (awaits(DeadlineKind.OPERATION) || awaits(DeadlineKind.ALARM_ACTION))
                 ? "a pending action can still discard commits"
                 : null;
+    }
+
+    /** Returns true if a restore is planned or under way. */
+    boolean awaitsRestore() {
+        return awaits(DeadlineKind.RESTORE);
     }
 
     private boolean awaits(DeadlineKind kind) {

@@ -139,6 +139,11 @@ public final class VerdictRules {
                 || (loss != null && loss.is(ExtentKind.UNTIL_REPAIR))) {
             return Verdict.MISSED;
         }
+        // Without a working copy, only the end of the restore shows how much of the data returns.
+        if (Double.isInfinite(facts.evidence().rpo().least())
+                && facts.questions().awaitsRestore()) {
+            return Verdict.UNKNOWN;
+        }
         Verdict measured = limit(allowed, facts.evidence().rpo());
         boolean doubted = verifiesNothing(fault, role)
                 || (loss != null && loss.is(ExtentKind.AT_LEAST))
@@ -190,9 +195,11 @@ public final class VerdictRules {
      * @param doubt the kind of that reason; null if it has none
      */
     public static ExpectationResult unverified(ExpectationResult expectation, String reason, ExpectationDoubt doubt) {
-        if (expectation.verdict() != Verdict.MET) {
-            return expectation;
-        }
+        return expectation.verdict() == Verdict.MET ? undecided(expectation, reason, doubt) : expectation;
+    }
+
+    /** Returns an expectation as unknown, whatever its verdict, because a later event can reverse that verdict. */
+    public static ExpectationResult undecided(ExpectationResult expectation, String reason, ExpectationDoubt doubt) {
         boolean quoted = expectation.value() == null && expectation.found() != null;
         String found = quoted ? expectation.found() : Figures.value(expectation.value(), expectation.unit());
         return new ExpectationResult(

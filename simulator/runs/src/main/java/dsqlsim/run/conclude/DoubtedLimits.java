@@ -128,10 +128,14 @@ final class DoubtedLimits {
         found.forEach(each -> withheld.add(each.text()));
     }
 
-    /** A doubt about a margin or a rare transaction type matters only if it withheld a pass. */
+    /** A doubt about a margin, a rare transaction type or a later event matters only if it withheld a pass. */
     private static boolean concernsFigures(Doubt doubt) {
         return doubt.expectation() == null
-                && !List.of(WarningKind.RANDOM_TIMERS, WarningKind.SAMPLING_ERROR, WarningKind.SILENT_TYPE)
+                && !List.of(
+                                WarningKind.RANDOM_TIMERS,
+                                WarningKind.SAMPLING_ERROR,
+                                WarningKind.SILENT_TYPE,
+                                WarningKind.UNFINISHED_OPERATION)
                         .contains(doubt.kind());
     }
 

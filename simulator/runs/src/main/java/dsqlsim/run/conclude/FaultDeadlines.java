@@ -26,7 +26,7 @@ record FaultDeadlines(FinishedRun run, List<Deadline> pending) {
     List<FaultResult> addTo(List<FaultResult> faults) {
         List<FaultResult> all = new ArrayList<>();
         for (FaultResult fault : faults) {
-            boolean open = fault.rto().stream().anyMatch(each -> each.seconds() == null);
+            boolean open = UnfinishedOperations.isOpen(fault);
             List<Deadline> own = pending.stream()
                     .filter(each -> open
                             ? isInformative(each, fault)
@@ -49,7 +49,7 @@ record FaultDeadlines(FinishedRun run, List<Deadline> pending) {
     private Optional<Deadline> plannedRestore() {
         return pending.stream()
                 .filter(each -> each.kind() == DeadlineKind.OPERATION || each.kind() == DeadlineKind.ALARM_ACTION)
-                .filter(each -> run.system().pending().plansRestore())
+                .filter(each -> run.system().pending().plannedActions(true).contains("restore"))
                 .min(Comparator.comparingLong(Deadline::dueNanos))
                 .map(each -> Deadline.at(DeadlineKind.RESTORE, "", null, each.dueNanos()));
     }

@@ -32,6 +32,7 @@ record RunDoubts(FinishedRun run, ResultBuilder builder, Measures measures, RunR
             doubts.addAll(new OmittedOutages(run, builder.events()).doubts(faults));
             doubts.addAll(LatencyMargins.doubts(run, measures));
             doubts.addAll(new FaultDoubts(run, builder, objectives, alone).all(faults));
+            doubts.addAll(new UnfinishedOperations(run, faults, alone).doubts());
         }
         doubts.addAll(new ImportDoubts(run).all());
         doubts.addAll(run.clients().doubts());

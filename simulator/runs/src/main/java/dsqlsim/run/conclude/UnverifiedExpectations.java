@@ -5,6 +5,7 @@ import dsqlsim.report.ExpectationDoubt;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultDetail;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.scenario.Scenario.Expectation;
@@ -47,6 +48,10 @@ final class UnverifiedExpectations {
         UntestedFaults untested = new UntestedFaults(run, faults, intended);
         List<ExpectationResult> judged = new ArrayList<>();
         for (int i = 0; i < stated.size(); i++) {
+            if (restoreCanMeet(stated.get(i), measured.get(i), faults)) {
+                judged.add(VerdictRules.undecided(measured.get(i), "the restore is unfinished", null));
+                continue;
+            }
             String reason = whyUnverified(stated.get(i), faults, intended);
             ExpectationDoubt doubt = reason == null ? ExpectationDoubt.UNTESTED_FAULT : null;
             if (reason == null && standsAlone) {
@@ -55,6 +60,21 @@ final class UnverifiedExpectations {
             judged.add(reason == null ? measured.get(i) : VerdictRules.unverified(measured.get(i), reason, doubt));
         }
         return judged;
+    }
+
+    /** The end of a restore can meet a missed limit on loss in two ways: data returns, or the loss grows to a lower limit. */
+    private boolean restoreCanMeet(Expectation limit, ExpectationResult result, List<FaultResult> faults) {
+        if (result.verdict() != Verdict.MISSED
+                || LimitKind.ofMetric(limit.metric()) != LimitKind.DATA_LOSS
+                || run.isDriven()) {
+            return false;
+        }
+        boolean reachable = result.value() == null
+                || (result.value() <= limit.value()
+                        && (limit.comparator().holds(limit.value(), limit.value())
+                                || limit.comparator().holds(Double.POSITIVE_INFINITY, limit.value())));
+        return reachable
+                && run.system().pending().awaitsRestore(faults.stream().anyMatch(UnfinishedOperations::isOpen));
     }
 
     private static boolean covers(Expectation expectation, FaultResult fault) {

@@ -21,7 +21,6 @@ import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The list of what is pending in a run. It decides whether the run may end early, whether a longer one is needed, and whether a PASS has
@@ -70,14 +69,26 @@ public final class PendingChanges {
         return system.world().now() - changedAtNanos < 3 * NOTICE_NANOS;
     }
 
-    /** Returns true if a runbook or an alarm can still order a restore. */
-    public boolean plansRestore() {
-        return Stream.concat(
-                        system.surroundings().runbook.waiting(),
-                        scenario.around().monitors().stream().map(MonitorSpec::order))
-                .anyMatch(each -> each != null
-                        && each.action().equals("restore")
-                        && !system.operators().hasGiven(each));
+    /** Returns the actions that can stop service, and that an operator, the runbook or an alarm will still order. */
+    public List<String> plannedActions(boolean inOutage) {
+        ServiceThreats threats = new ServiceThreats(scenario, system, clients, faults, changedAtNanos);
+        List<String> actions = new ArrayList<>();
+        threats.plannedOrders(inOutage).stream()
+                .filter(threats::canStopService)
+                .forEach(each -> actions.add(each.action()));
+        for (Occurrence each : faults.active()) {
+            if (each.action instanceof Operate order
+                    && each.at + order.decisionNanos() >= system.world().now()) {
+                actions.add(order.what());
+            }
+        }
+        return actions;
+    }
+
+    /** Returns true if a restore is under way, or will still be ordered. */
+    public boolean awaitsRestore(boolean inOutage) {
+        return (system.restores() != null && system.restores().deadlineNanos() != Outlook.NONE)
+                || plannedActions(inOutage).contains("restore");
     }
 
     /** Returns the steps of the database, the application and the operators. A run does not end early while one is pending. */

@@ -14,7 +14,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +28,9 @@ public final class Runbook implements Observer {
     /** An action in progress, and the id under which other steps wait for it. */
     private record RunningStep(String id, Order order) {}
 
+    /** A step that waits only for its delay. */
+    private record DelayedStep(ScheduledOrder step, long dueNanos) {}
+
     private final List<ScheduledOrder> steps;
     /** Null in a run that only checks safety. */
     private final @Nullable Recorder recorder;
@@ -37,8 +39,7 @@ public final class Runbook implements Observer {
     private final Set<String> performed = new LinkedHashSet<>();
     private final Set<String> completed = new LinkedHashSet<>();
 
-    /** The times of the steps that wait only for their delay. */
-    private final PriorityQueue<Long> dueNanos = new PriorityQueue<>();
+    private final List<DelayedStep> delayed = new ArrayList<>();
 
     /** The time at which each step so far was performed. */
     public final Map<ScheduledOrder, Long> performedAtNanos = new LinkedHashMap<>();
@@ -177,9 +178,10 @@ public final class Runbook implements Observer {
         completed.add(step.id);
         for (ScheduledOrder next : steps) {
             if (step.id.equals(next.after())) {
-                dueNanos.add(world.now() + next.delayNanos());
+                DelayedStep waiting = new DelayedStep(next, world.now() + next.delayNanos());
+                delayed.add(waiting);
                 world.simulation().after(next.delayNanos(), FaultTimeline.event(-1, () -> {
-                    dueNanos.remove();
+                    delayed.remove(waiting);
                     perform(next);
                 }));
             }
@@ -188,24 +190,29 @@ public final class Runbook implements Observer {
 
     /** The time of the next step that waits only for its delay; {@code Long.MAX_VALUE} if there is none. */
     long deadlineNanos() {
-        return dueNanos.isEmpty() ? Long.MAX_VALUE : dueNanos.peek();
-    }
-
-    /** Returns the orders of the steps that follow a running or complete step, directly or through further steps. */
-    Stream<Order> waiting() {
-        Set<String> leading = new LinkedHashSet<>(dueNanos.isEmpty() ? Set.of() : completed);
-        running.forEach(each -> leading.add(each.id));
-        for (boolean grew = true; grew; ) {
-            grew = leading.addAll(successors(leading)
-                    .map(ScheduledOrder::id)
-                    .filter(each -> !performed.contains(each))
-                    .toList());
+        long due = Long.MAX_VALUE;
+        for (DelayedStep each : delayed) {
+            due = Math.min(due, each.dueNanos);
         }
-        return successors(leading).map(ScheduledOrder::order);
+        return due;
     }
 
-    private Stream<ScheduledOrder> successors(Set<String> ids) {
-        return steps.stream().filter(each -> each.after() != null && ids.contains(each.after()));
+    /** Returns the orders of the steps that are still to come because their predecessor has begun. */
+    Stream<Order> waiting() {
+        return Stream.concat(
+                delayed.stream().flatMap(each -> chain(each.step.id(), each.step.order())),
+                running.stream().flatMap(each -> following(each.id)));
+    }
+
+    /** Returns the order of a step or an alarm, and the orders of all steps that follow it. */
+    Stream<Order> chain(String id, Order order) {
+        return Stream.concat(Stream.of(order), following(id));
+    }
+
+    private Stream<Order> following(String id) {
+        return steps.stream()
+                .filter(each -> id != null && id.equals(each.after()))
+                .flatMap(each -> chain(each.id(), each.order()));
     }
 
     /** One sentence for each step whose predecessor began and did not complete. */

@@ -17,8 +17,10 @@ import dsqlsim.txn.Deadline.DeadlineSource;
 import dsqlsim.txn.Deadline.Threat;
 import dsqlsim.workload.Clients;
 import dsqlsim.workload.WorkloadSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.stream.Stream;
 
 /** Finds the deadlines outside the database that can stop service, and the faults that answer for each such deadline. */
 public record ServiceThreats(
@@ -52,7 +54,7 @@ public record ServiceThreats(
                     system.surroundings().monitors.get(i));
         }
         scenario.workloads().forEach(each -> addLifetime(all, each));
-        if (system.surroundings().runbook.waiting().anyMatch(this::interrupts)) {
+        if (system.surroundings().runbook.waiting().anyMatch(this::canStopService)) {
             long next = Math.min(
                     system.surroundings().runbook.deadlineNanos(),
                     system.deployment().outlook(changedAtNanos).deadlineNanos());
@@ -66,13 +68,12 @@ public record ServiceThreats(
         if (spec.order() == null) {
             return;
         }
-        boolean harmful = interrupts(spec.order());
+        boolean harmful = ordersOf(spec).anyMatch(this::canStopService);
         String path = "monitoring." + scenario.around().monitors().indexOf(spec);
-        double alarmAt = changedAtNanos + ScenarioTimers.alarmNanos(spec);
         if (monitor.actsAtNanos() >= system.world().now()) {
             all.add(Deadline.at(DeadlineKind.ALARM_ACTION, spec.name(), path + ".reaction", monitor.actsAtNanos())
                     .threatening(harmful ? Threat.DESPITE_REPAIR : Threat.NONE));
-        } else if (alarmAt > system.world().now() && monitor.approachesAlarm(refuses(spec.watches()))) {
+        } else if (approachesAlarm(spec, monitor)) {
             long earliest = changedAtNanos
                     + (spec.alarm().breaching() - 1) * spec.alarm().periodNanos();
             all.add(new Deadline(
@@ -85,20 +86,52 @@ public record ServiceThreats(
         }
     }
 
-    /** Returns false for an order that was already given, that the architecture lacks, or that moves only clients of the database. */
-    private boolean interrupts(Order order) {
+    private boolean approachesAlarm(MonitorSpec spec, Monitor monitor) {
+        return changedAtNanos + ScenarioTimers.alarmNanos(spec) > system.world().now()
+                && monitor.approachesAlarm(refuses(spec.watches()));
+    }
+
+    /** Returns the orders that an alarm leads to. Only a restore has an effect if the alarm has already ordered it. */
+    private Stream<Order> ordersOf(MonitorSpec spec) {
+        return system.surroundings()
+                .runbook
+                .chain(spec.name(), spec.order())
+                .filter(each ->
+                        each.action().equals("restore") || !system.operators().hasGiven(each));
+    }
+
+    /**
+     * Returns the orders that the runbook or an alarm will still give.
+     *
+     * @param inOutage true if an outage is open. Every alarm that has not acted can then still notice it.
+     */
+    List<Order> plannedOrders(boolean inOutage) {
+        List<Order> orders =
+                new ArrayList<>(system.surroundings().runbook.waiting().toList());
+        for (int i = 0; i < scenario.around().monitors().size(); i++) {
+            MonitorSpec spec = scenario.around().monitors().get(i);
+            Monitor monitor = system.surroundings().monitors.get(i);
+            if (spec.order() != null
+                    && (monitor.actsAtNanos() >= system.world().now()
+                            || approachesAlarm(spec, monitor)
+                            || (inOutage && monitor.actsAtNanos() < 0))) {
+                ordersOf(spec).forEach(orders::add);
+            }
+        }
+        return orders;
+    }
+
+    /** Returns false for an order that the architecture lacks, or that moves only clients of the database. */
+    boolean canStopService(Order order) {
         Family family = system.architecture().family();
-        return !system.operators().hasGiven(order)
-                && switch (order.action()) {
-                    case "take-out" ->
-                        system.surroundings().application.hasStandby()
-                                && ActiveRegionalFaults.hasPower(
-                                        faults, system.world().geography(), order.region());
-                    case "restore", "delete" -> true;
-                    default ->
-                        MeasuredOperations.canInterrupt(order)
-                                && (family == Family.AURORA || family == Family.SELF_MANAGED);
-                };
+        return switch (order.action()) {
+            case "take-out" ->
+                system.surroundings().application.hasStandby()
+                        && ActiveRegionalFaults.hasPower(faults, system.world().geography(), order.region());
+            case "restore", "delete" -> true;
+            default ->
+                MeasuredOperations.canInterrupt(order) && (family == Family.AURORA || family == Family.SELF_MANAGED);
+        };
     }
 
     /** Open connections hide an endpoint that accepts no new ones, until they expire. */

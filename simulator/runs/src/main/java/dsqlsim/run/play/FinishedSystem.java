@@ -89,6 +89,11 @@ public final class FinishedSystem implements Names {
         return run.deployment.footprint();
     }
 
+    /** Returns true if a failover at the end of the run could lose acknowledged commits. */
+    public boolean hasUnsafeCommits() {
+        return run.deployment.unsafeCommits().isPresent();
+    }
+
     public boolean isDatabaseDown() {
         return run.deployment.outlook(0).down();
     }
