@@ -173,10 +173,11 @@ public final class EditSequences {
             new EditSequences(browser, address, folder, seed).run();
         }
         driver.executeCdpCommand("Page.removeScriptToEvaluateOnNewDocument", script);
-        String last = "for (let i = 1; i <= " + FLOOD + "; i++) history.replaceState(null, '', '#' + i);";
+        // If the page is older than ten seconds, the first flood only starts a new count.
+        String last = "for (let i = 1; i <= " + 2 * FLOOD + "; i++) history.replaceState(null, '', '#' + i);";
         assertThat(driver.executeScript(last + " return location.hash"))
                 .as("Chromium's limit on navigations is on")
-                .isNotEqualTo("#" + FLOOD);
+                .isNotEqualTo("#" + 2 * FLOOD);
         driver.get("about:blank");
         driver.get(address);
     }
