@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,9 @@ class UnfinishedOperationsTest {
                 Arguments.of("uncovered-restore", Verdict.MISSED),
                 Arguments.of("dropped-table", Verdict.MET),
                 Arguments.of("copy-in-another-region", Verdict.MET),
+                Arguments.of("self-managed-region", Verdict.MET),
+                Arguments.of("mistake-with-a-runbook", Verdict.MET),
+                Arguments.of("lower-limit-of-a-failover", Verdict.MET),
                 Arguments.of("lower-limit", Verdict.MET));
     }
 
@@ -66,6 +70,15 @@ class UnfinishedOperationsTest {
     void aShortRunKeepsAVerdictThatCannotChange(String name, String path, String value, Verdict expected)
             throws IOException {
         assertThat(verdict(scenario(name).set(path, value))).isEqualTo(expected);
+    }
+
+    @Test
+    void anAlarmThatCannotBeRaisedLeavesNoDoubt() throws IOException {
+        Dsqlsim blind = scenario("lower-limit-of-a-failover")
+                .set("monitoring.0.region", "us-east-1")
+                .set("duration", COMPLETE_SECONDS + "s");
+
+        assertThat(verdict(blind.set("expect", "[lost == 0]"))).isEqualTo(Verdict.MET);
     }
 
     private static Verdict verdict(Dsqlsim scenario) {

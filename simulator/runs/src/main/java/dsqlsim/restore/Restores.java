@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
 
 /** The mistakes of a run and the restores that respond to them, for any architecture. */
@@ -51,6 +52,7 @@ public final class Restores implements RunningSystem.DataRecovery, RestoredClust
     /** The time of the order of each fault {@code restore} that has begun and not ended, by its index. */
     private final Map<Integer, Long> openRestores = new TreeMap<>();
 
+    private BooleanSupplier planned = () -> false;
     private String lastRejection;
     private long lastRejectionNanos = -1;
 
@@ -86,6 +88,11 @@ public final class Restores implements RunningSystem.DataRecovery, RestoredClust
     /** Enables backup copies, which depend on the faults of both regions. */
     public void watch(RegionalFaults regionalFaults) {
         regions.watch(regionalFaults);
+    }
+
+    /** Sets the test of whether a runbook or an alarm will still order a restore. Until then, a mistake does not count as lasting. */
+    public void awaitOrders(BooleanSupplier restorePlanned) {
+        planned = restorePlanned;
     }
 
     /** Makes backups of an idle cluster fail. The function maps a time to the start of its idle period, or to -1. */
@@ -262,7 +269,8 @@ public final class Restores implements RunningSystem.DataRecovery, RestoredClust
         if (mistake == null || !gate.current().holds(mistake)) {
             return Damage.NONE;
         }
-        boolean deciding = openRestores.values().stream().anyMatch(order -> order > world.now());
+        boolean deciding =
+                openRestores.values().stream().anyMatch(order -> order > world.now()) || planned.getAsBoolean();
         return deciding || (running() != null && !running().copy.holds(mistake)) ? Damage.RESTORING : Damage.LASTING;
     }
 

@@ -37,7 +37,7 @@ record FaultDeadlines(FinishedRun run, List<Deadline> pending) {
             Set<PendingChange> changes = new LinkedHashSet<>();
             own.forEach(each -> changes.add(change(each, fault)));
             if (open) {
-                plannedRestore().ifPresent(each -> changes.add(change(each, fault)));
+                plannedRestore(fault).ifPresent(each -> changes.add(change(each, fault)));
             }
             OpenQuestions questions = fault.findings().questions().awaiting(List.copyOf(changes));
             all.add(fault.withDetail(detail -> detail.open(questions)));
@@ -45,11 +45,17 @@ record FaultDeadlines(FinishedRun run, List<Deadline> pending) {
         return all;
     }
 
-    /** Returns the next step of a response that leads to a restore, which will discard commits. */
-    private Optional<Deadline> plannedRestore() {
+    /** Returns the next step of a response that leads to a restore. A self-managed database without a working copy needs no order. */
+    private Optional<Deadline> plannedRestore(FaultResult fault) {
+        boolean ordered = run.system().pending().plannedActions(true).contains("restore");
+        boolean rebuilds = run.architecture().selfOperated()
+                && Double.isInfinite(fault.findings().evidence().rpo().least());
         return pending.stream()
-                .filter(each -> each.kind() == DeadlineKind.OPERATION || each.kind() == DeadlineKind.ALARM_ACTION)
-                .filter(each -> run.system().pending().plannedActions(true).contains("restore"))
+                .filter(each -> switch (each.kind()) {
+                    case OPERATION, ALARM_ACTION -> ordered;
+                    case RECOVERY_STEP -> rebuilds;
+                    default -> false;
+                })
                 .min(Comparator.comparingLong(Deadline::dueNanos))
                 .map(each -> Deadline.at(DeadlineKind.RESTORE, "", null, each.dueNanos()));
     }

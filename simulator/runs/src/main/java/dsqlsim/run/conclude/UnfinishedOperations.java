@@ -26,11 +26,10 @@ record UnfinishedOperations(FinishedRun run, List<FaultResult> faults, boolean a
 
     List<Doubt> doubts() {
         List<Doubt> doubts = new ArrayList<>();
-        boolean inOutage = faults.stream().anyMatch(UnfinishedOperations::isOpen);
-        if (awaitsTakeover(inOutage) && run.system().hasUnsafeCommits()) {
+        if (awaitsLossyTakeover()) {
             addLoss(doubts, "the replacement of the primary is unfinished, and can still discard commits");
         }
-        if (!inOutage
+        if (!inOutage()
                 && faults.stream().allMatch(each -> questions(each).threat().isEmpty())) {
             run.system().pending().plannedActions(false).stream()
                     .filter(each -> faults.isEmpty() || (alone && each.equals("restore")))
@@ -47,16 +46,27 @@ record UnfinishedOperations(FinishedRun run, List<FaultResult> faults, boolean a
         return doubts;
     }
 
+    /** Returns true if a restore or a takeover can still discard commits, or make data available again. */
+    boolean canChangeLoss() {
+        return run.system().pending().awaitsRestore(inOutage()) || awaitsLossyTakeover();
+    }
+
+    private boolean inOutage() {
+        return faults.stream().anyMatch(UnfinishedOperations::isOpen);
+    }
+
     /**
-     * Returns true if another server or region can still take over. Each step of a self-managed recovery can lead to that. Without an
-     * outage, a planned failover is a threat of its fault.
+     * Returns true if a server or a region that can lack commits is still to take over. Each step of a self-managed recovery can lead to
+     * that. Without an outage, a planned failover is a threat of its fault.
      */
-    private boolean awaitsTakeover(boolean inOutage) {
-        return (inOutage && run.system().pending().plannedActions(true).contains("failover"))
-                || run.system().databaseDeadlines().stream()
-                        .filter(each -> each.kind() == DeadlineKind.RECOVERY_STEP)
-                        .anyMatch(each -> run.architecture().selfOperated()
-                                || "aurora-global.failover-time".equals(each.setting()));
+    private boolean awaitsLossyTakeover() {
+        boolean planned =
+                inOutage() && run.system().pending().plannedActions(true).contains("failover");
+        boolean underWay = run.system().databaseDeadlines().stream()
+                .filter(each -> each.kind() == DeadlineKind.RECOVERY_STEP)
+                .anyMatch(each ->
+                        run.architecture().selfOperated() || "aurora-global.failover-time".equals(each.setting()));
+        return (planned || underWay) && run.system().hasUnsafeCommits();
     }
 
     /** A study judges its objectives in a longer run, but its expectations in this one. */

@@ -48,8 +48,10 @@ final class UnverifiedExpectations {
         UntestedFaults untested = new UntestedFaults(run, faults, intended);
         List<ExpectationResult> judged = new ArrayList<>();
         for (int i = 0; i < stated.size(); i++) {
-            if (restoreCanMeet(stated.get(i), measured.get(i), faults)) {
-                judged.add(VerdictRules.undecided(measured.get(i), "the restore is unfinished", null));
+            if (!run.isDriven()
+                    && isReversible(stated.get(i), measured.get(i))
+                    && new UnfinishedOperations(run, faults, standsAlone).canChangeLoss()) {
+                judged.add(VerdictRules.undecided(measured.get(i), "the recovery is unfinished", null));
                 continue;
             }
             String reason = whyUnverified(stated.get(i), faults, intended);
@@ -62,19 +64,15 @@ final class UnverifiedExpectations {
         return judged;
     }
 
-    /** The end of a restore can meet a missed limit on loss in two ways: data returns, or the loss grows to a lower limit. */
-    private boolean restoreCanMeet(Expectation limit, ExpectationResult result, List<FaultResult> faults) {
-        if (result.verdict() != Verdict.MISSED
-                || LimitKind.ofMetric(limit.metric()) != LimitKind.DATA_LOSS
-                || run.isDriven()) {
+    /** Returns true for a missed limit on loss that the end of a recovery can meet: data returns, or the loss grows to a lower limit. */
+    private static boolean isReversible(Expectation limit, ExpectationResult result) {
+        if (result.verdict() != Verdict.MISSED || LimitKind.ofMetric(limit.metric()) != LimitKind.DATA_LOSS) {
             return false;
         }
-        boolean reachable = result.value() == null
+        return result.value() == null
                 || (result.value() <= limit.value()
                         && (limit.comparator().holds(limit.value(), limit.value())
                                 || limit.comparator().holds(Double.POSITIVE_INFINITY, limit.value())));
-        return reachable
-                && run.system().pending().awaitsRestore(faults.stream().anyMatch(UnfinishedOperations::isOpen));
     }
 
     private static boolean covers(Expectation expectation, FaultResult fault) {

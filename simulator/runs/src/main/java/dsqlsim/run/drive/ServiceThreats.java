@@ -87,8 +87,18 @@ public record ServiceThreats(
     }
 
     private boolean approachesAlarm(MonitorSpec spec, Monitor monitor) {
-        return changedAtNanos + ScenarioTimers.alarmNanos(spec) > system.world().now()
-                && monitor.approachesAlarm(refuses(spec.watches()));
+        return isBeforeAlarm(spec) && monitor.approachesAlarm(refuses(spec.watches()));
+    }
+
+    /** The first probe of an outage can be still to come, and the outage can have begun long after its fault. */
+    private boolean canNoticeOutage(MonitorSpec spec, Monitor monitor) {
+        return (monitor.up() && isBeforeAlarm(spec) && monitor.actsAtNanos() < changedAtNanos)
+                || monitor.approachesAlarm(refuses(spec.watches()));
+    }
+
+    /** Returns true until an alarm has had the time to notice the last fault change. */
+    private boolean isBeforeAlarm(MonitorSpec spec) {
+        return changedAtNanos + ScenarioTimers.alarmNanos(spec) > system.world().now();
     }
 
     /** Returns the orders that an alarm leads to. Only a restore has an effect if the alarm has already ordered it. */
@@ -103,7 +113,7 @@ public record ServiceThreats(
     /**
      * Returns the orders that the runbook or an alarm will still give.
      *
-     * @param inOutage true if an outage is open. Every alarm that has not acted can then still notice it.
+     * @param inOutage true if an outage is open, so that an alarm can follow although no probe has failed yet
      */
     List<Order> plannedOrders(boolean inOutage) {
         List<Order> orders =
@@ -113,8 +123,7 @@ public record ServiceThreats(
             Monitor monitor = system.surroundings().monitors.get(i);
             if (spec.order() != null
                     && (monitor.actsAtNanos() >= system.world().now()
-                            || approachesAlarm(spec, monitor)
-                            || (inOutage && monitor.actsAtNanos() < 0))) {
+                            || (inOutage ? canNoticeOutage(spec, monitor) : approachesAlarm(spec, monitor)))) {
                 ordersOf(spec).forEach(orders::add);
             }
         }

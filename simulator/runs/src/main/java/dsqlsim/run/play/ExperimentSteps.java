@@ -225,13 +225,15 @@ final class ExperimentSteps {
                 recorder == null ? () -> {} : obstacles::record);
         system.operators().beforePromotion(timeline.exposures::beforePromotion);
         PlaceStates places = new PlaceStates(world, new ClientRoutes(world, scenario.workloads()), timeline);
+        PendingChanges pending = new PendingChanges(inputs.given(), system, clients, timeline);
         ScheduledFaults faults = new ScheduledFaults(
                 timeline,
                 places,
                 new Blockers(world, system.architecture().family(), system.deployment(), places.spares),
-                new PendingChanges(inputs.given(), system, clients, timeline),
+                pending,
                 obstacles);
         if (system.restores() != null) {
+            system.restores().awaitOrders(() -> pending.plannedActions(true).contains("restore"));
             system.restores()
                     .watch(new ActiveRegionalFaults(
                             timeline, world.geography(), places, system.surroundings().application));
