@@ -81,6 +81,12 @@ class UnfinishedOperationsTest {
         assertThat(verdict(blind.set("expect", "[lost == 0]"))).isEqualTo(Verdict.MET);
     }
 
+    @Test
+    void anExpectationNeedsNoObjective() throws IOException {
+        assertThat(verdict(scenario("self-managed-region").set("objectives", "{}")))
+                .isEqualTo(Verdict.UNKNOWN);
+    }
+
     private static Verdict verdict(Dsqlsim scenario) {
         return VerdictRules.verdict(scenario.run().result());
     }

@@ -48,8 +48,7 @@ record FaultDeadlines(FinishedRun run, List<Deadline> pending) {
     /** Returns the next step of a response that leads to a restore. A self-managed database without a working copy needs no order. */
     private Optional<Deadline> plannedRestore(FaultResult fault) {
         boolean ordered = run.system().pending().plannedActions(true).contains("restore");
-        boolean rebuilds = run.architecture().selfOperated()
-                && Double.isInfinite(fault.findings().evidence().rpo().least());
+        boolean rebuilds = run.architecture().selfOperated() && fault.rpo().allUnavailable();
         return pending.stream()
                 .filter(each -> switch (each.kind()) {
                     case OPERATION, ALARM_ACTION -> ordered;
