@@ -2,7 +2,7 @@
 #   docker build -t dsqlsim .
 #   docker run --rm -p 127.0.0.1:5432-5433:5432-5433 dsqlsim
 #   docker run --rm -v "$PWD:/data" --user "$(id -u)" dsqlsim run region-loss --html report.html
-FROM maven:3.9-eclipse-temurin-17 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
 RUN mvn -B -ntp -Parchive -Dquick -Dmaven.test.skip package

@@ -2,7 +2,7 @@
 #   docker build -t dsqlsim .
 #   docker run --rm -v "$PWD:/data" --user "$(id -u)" dsqlsim run region-loss --html report.html
 #   docker run --rm -p 127.0.0.1:5432-5433:5432-5433 dsqlsim serve --listen 0.0.0.0
-FROM eclipse-temurin:21-jre
+FROM eclipse-temurin:25-jre
 COPY dsqlsim dsqlsim.jar THIRD-PARTY.txt /opt/dsqlsim/
 COPY licenses /opt/dsqlsim/licenses
 COPY serve /opt/dsqlsim/serve

@@ -25,8 +25,8 @@ find serve -name 'embedded-postgres-*.jar' ! -name "*-$postgres-*" -delete
 rm dsqlsim.cmd Dockerfile
 
 # jdeps cannot see the service providers for TLS, character sets and socket options, or the signal handlers.
-modules="$("$jdk/bin/jdeps" --multi-release 17 --ignore-missing-deps --print-module-deps dsqlsim.jar serve/dsqlsim-serve-*.jar serve/xz-*.jar drill/*.jar)"
-"$jdk/bin/jlink" --add-modules "$modules,jdk.crypto.ec,jdk.charsets,jdk.net,jdk.unsupported" --strip-java-debug-attributes --no-header-files --no-man-pages --output runtime
+modules="$("$jdk/bin/jdeps" --multi-release 25 --ignore-missing-deps --print-module-deps dsqlsim.jar serve/dsqlsim-serve-*.jar serve/xz-*.jar drill/*.jar)"
+"$jdk/bin/jlink" --add-modules "$modules,jdk.charsets,jdk.net,jdk.unsupported" --strip-java-debug-attributes --no-header-files --no-man-pages --output runtime
 # The archive of the JDK's own classes shortens every start.
 runtime/bin/java -XX:+UseSerialGC -Xshare:dump > /dev/null
 

@@ -62,7 +62,7 @@
             <configuration>
               <artifactItems>
                 <artifactItem>
-                  <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>12.2.0</version>
+                  <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>13.5.0</version>
                   <includes>%regex[licenses/(Apache-2[.]0|Artistic-2[.]0|BSD-2-Clause|BSD-3-Clause|ISC|LGPL-2[.]1-or-later|MIT|OpenSSL|PostgreSQL|Spencer-99|TCL|Zlib)[.]txt]</includes>
                   <fileMappers><org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/></fileMappers>
                   <outputDirectory>${project.build.directory}/licenses/texts</outputDirectory>

@@ -10,7 +10,7 @@ fail() {
 
 archive="$(echo "${1%.tar.gz}"-*.tar.gz)"
 [ -f "$archive" ] || fail "the platform archive is missing"
-command -v npm > /dev/null || fail "npm is missing. Install Node.js 20 or newer."
+command -v npm > /dev/null || fail "npm is missing. Install Node.js 26 or newer."
 place="$(mktemp -d)"
 trap 'chmod -R u+w "$place"; rm -rf "$place"' EXIT
 chmod 755 "$place"

@@ -1,6 +1,6 @@
 # Set DSQLSIM_REPOSITORY as a masked variable. Do not protect it, because merge requests need it.
 .dsqlsim:
-  image: maven:3.9-eclipse-temurin-17
+  image: maven:3.10-eclipse-temurin-25
   before_script:
     - git clone "$DSQLSIM_REPOSITORY" .dsqlsim-source
     - git -C .dsqlsim-source checkout "$DSQLSIM_REF"

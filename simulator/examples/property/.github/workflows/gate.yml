@@ -12,7 +12,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
-        with: {distribution: temurin, java-version: 17, cache: maven}
+        with: {distribution: temurin, java-version: 25, cache: maven}
       - name: Install dsqlsim
         env:
           DSQLSIM_REPOSITORY: ${{ secrets.DSQLSIM_REPOSITORY }}

@@ -5,7 +5,6 @@ import dsqlsim.scenario.Scenario;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleConsumer;
@@ -63,29 +62,13 @@ final class Terminal {
         return CONTROL.matcher(text.replace("\r\n", "\n")).replaceAll("?");
     }
 
-    @SuppressWarnings("SystemConsoleNull") // Both ways of saying that there is no terminal are looked at.
     private static boolean is(String stream) {
         String known = System.getProperty("dsqlsim.terminals");
         if (known != null) {
             return List.of(known.strip().split(" ")).contains(stream);
         }
         Console console = System.console();
-        return console != null && isTerminal(console);
-    }
-
-    /** From Java 22 on there is a console even where there is no terminal, and a method that tells. */
-    private static boolean isTerminal(Console console) {
-        return Arrays.stream(Console.class.getMethods())
-                .filter(method -> method.getName().equals("isTerminal"))
-                .findFirst()
-                .map(method -> {
-                    try {
-                        return Boolean.TRUE.equals(method.invoke(console));
-                    } catch (ReflectiveOperationException e) {
-                        return false; // Then nobody is promised colours.
-                    }
-                })
-                .orElse(true);
+        return console != null && console.isTerminal();
     }
 
     /** Says how far a run is and how long it will still take: on a terminal in one line all the time; in a log, if that is long, now and then. */

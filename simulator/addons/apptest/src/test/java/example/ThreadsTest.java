@@ -26,8 +26,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 /** Threads of the application run in virtual time and repeat exactly. Work that the simulation cannot control fails the run. */
 @Tag("slow")
@@ -240,12 +238,9 @@ class ThreadsTest {
     }
 
     @Test
-    @EnabledForJreRange(min = JRE.JAVA_21)
-    @Tag("virtual-threads")
     void virtualThreadsAreActors() throws Exception {
         repeat(app -> {
-            ExecutorService virtual = (ExecutorService)
-                    Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
+            ExecutorService virtual = Executors.newVirtualThreadPerTaskExecutor();
             app.actor("caller", () -> virtual.execute(() -> pay(app))).run();
             assertThat(app.queryLong(PAYMENTS)).isEqualTo(1);
         });

@@ -97,7 +97,7 @@ final class ClientCommand implements AutoCloseable {
      * No process gets a signal twice, because many programs skip their clean-up on a second SIGINT. At a terminal, Ctrl-C need not end
      * the command: psql only cancels its query.
      */
-    @SuppressWarnings("SystemConsoleNull") // Java 22 to 24 always have a console. SIGTERM still ends the command there.
+    @SuppressWarnings("SystemConsoleNull") // Without a terminal, Java 25 has no console.
     private static void passOn(StopSignal signal, ProcessFamily running, boolean reachedGroup) {
         running.signal(signal.name(), reachedGroup);
         if (!reachedGroup || System.console() == null) {

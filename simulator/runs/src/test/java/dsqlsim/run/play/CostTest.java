@@ -36,9 +36,9 @@ class CostTest {
                 """.formatted(SECONDS, PER_SECOND), List.of());
         Experiment experiment = Experiment.of(scenario, scenario.topology().design(), 1, Options.STANDARD);
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        long before = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
+        long before = threads.getThreadAllocatedBytes(Thread.currentThread().threadId());
         experiment.play(Experiment.EarlyEnd.NEVER);
-        long allocated = threads.getThreadAllocatedBytes(Thread.currentThread().getId()) - before;
+        long allocated = threads.getThreadAllocatedBytes(Thread.currentThread().threadId()) - before;
         long transactions = (long) SECONDS * PER_SECOND;
         assertThat(experiment.simulation.fired() / transactions).as("events").isLessThanOrEqualTo(EVENTS);
         assertThat(allocated / transactions).as("bytes").isLessThanOrEqualTo(BYTES);

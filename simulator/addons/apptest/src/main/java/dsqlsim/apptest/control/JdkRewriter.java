@@ -109,11 +109,6 @@ final class JdkRewriter extends MethodVisitor {
             case THREAD + ".start" -> hook("starting", 0);
             case THREAD + ".interrupt" -> hook("interrupting", 0);
             case THREAD + ".dispatchUncaughtException" -> hook("uncaught", 1);
-            case THREAD + ".exit" -> {
-                if (Runtime.version().feature() < 19) { // Later versions can still wake other threads in this method.
-                    hook("exiting");
-                }
-            }
             case "java/lang/ThreadBuilders.newVirtualThread" -> returnPlatformThread();
             case CONCURRENT + "ThreadPoolExecutor.execute" -> hook("executing", 0);
             case CONCURRENT + "ScheduledThreadPoolExecutor.delayedExecute" -> hook("scheduling", 0, 1);

@@ -136,7 +136,7 @@ final class MonitorWaits {
             return false;
         }
         ThreadInfo thread =
-                ManagementFactory.getThreadMXBean().getThreadInfo(new long[] {actor.thread.getId()}, true, false)[0];
+                ManagementFactory.getThreadMXBean().getThreadInfo(new long[] {actor.thread.threadId()}, true, false)[0];
         Object lock = thread == null ? null : blockingMonitor(thread);
         if (lock == null || !isHeldByAnother(actor, lock)) {
             return false;
@@ -159,7 +159,7 @@ final class MonitorWaits {
             return null;
         }
         for (Map.Entry<Object, Actor> each : owners.entrySet()) {
-            if (each.getValue().thread.getId() == thread.getLockOwnerId()
+            if (each.getValue().thread.threadId() == thread.getLockOwnerId()
                     && System.identityHashCode(each.getKey())
                             == thread.getLockInfo().getIdentityHashCode()) {
                 return each.getKey();

@@ -8,9 +8,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Diverts work from the pools that the whole JVM shares to threads of the calling actor's run. */
 final class SharedPools {
-    /** The default executor of {@code CompletableFuture} on machines with few cores, before Java 25. */
-    private static final String THREAD_PER_TASK = CompletableFuture.class.getName() + "$ThreadPerTaskExecutor";
-
     private SharedPools() {}
 
     /** Returns the pool that gets a task instead of the given one. */
@@ -21,8 +18,7 @@ final class SharedPools {
 
     /** Returns the executor for a stage of a future. A thread per task behaves the same on every JDK and machine. */
     static Executor executor(Executor executor) {
-        boolean shared = ForkJoinPool.commonPool().equals(executor)
-                || executor.getClass().getName().equals(THREAD_PER_TASK);
+        boolean shared = ForkJoinPool.commonPool().equals(executor);
         return shared && CallerKind.waitingActor() != null ? task -> new Thread(task, "async").start() : executor;
     }
 

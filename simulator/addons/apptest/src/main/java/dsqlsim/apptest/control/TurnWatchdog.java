@@ -92,7 +92,7 @@ final class TurnWatchdog {
 
     /** A thread that waits for a class initializer counts as runnable, but uses no CPU time. */
     private @Nullable String awaitedInitializer() {
-        long used = ManagementFactory.getThreadMXBean().getThreadCpuTime(actor.thread.getId());
+        long used = ManagementFactory.getThreadMXBean().getThreadCpuTime(actor.thread.threadId());
         samplesWithoutCpu = used == cpuNanos ? samplesWithoutCpu + 1 : 0;
         cpuNanos = used;
         if (samplesWithoutCpu != WAIT_SAMPLES) {
@@ -113,7 +113,7 @@ final class TurnWatchdog {
     }
 
     private @Nullable String blocked() {
-        ThreadInfo thread = ManagementFactory.getThreadMXBean().getThreadInfo(actor.thread.getId(), 64);
+        ThreadInfo thread = ManagementFactory.getThreadMXBean().getThreadInfo(actor.thread.threadId(), 64);
         if (thread == null || thread.getStackTrace().length == 0) {
             return null;
         }
@@ -145,7 +145,7 @@ final class TurnWatchdog {
     /** The waiting actor that holds the lock on which a thread is blocked, or null. A turn monitor is held only for a moment. */
     private @Nullable Actor holder(ThreadInfo thread) {
         for (Actor other : scheduler.actors.toArray(Actor[]::new)) {
-            if (other != null && other.thread.getId() == thread.getLockOwnerId()) {
+            if (other != null && other.thread.threadId() == thread.getLockOwnerId()) {
                 int lock = thread.getLockInfo().getIdentityHashCode();
                 boolean passing = lock == System.identityHashCode(other.turnMonitor)
                         || lock == System.identityHashCode(actor.thread);

@@ -84,7 +84,7 @@ public final class VirtualAgent implements ClassFileTransformer {
 
     private static String unsupportedJdk(Object cause) {
         return "dsqlsim cannot control the threads of Java " + Runtime.version().feature() + " (" + cause
-                + "). Run the tests on Java 17 to 25, or add a newer org.ow2.asm:asm to the test dependencies.";
+                + "). Run the tests on Java 25, or add a newer org.ow2.asm:asm to the test dependencies.";
     }
 
     /** Runs each rewriter once, because the classes that it needs must not be loaded through it. */

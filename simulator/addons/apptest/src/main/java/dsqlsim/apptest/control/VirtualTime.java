@@ -70,7 +70,6 @@ public final class VirtualTime {
         }
     }
 
-    /** Replaces a method of Java 19 and later. */
     @Replaces(Thread.class)
     public static void sleep(Duration duration) throws InterruptedException {
         sleep(TimeUnit.NANOSECONDS, TimeUnit.NANOSECONDS.convert(duration));
