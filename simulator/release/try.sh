@@ -13,7 +13,7 @@ fail() {
 
 # A runtime: the standard modules, no compiler, no Maven.
 jlink="$(dirname "$(readlink -f "$(command -v java)")")/jlink"
-"$jlink" --add-modules java.se,jdk.crypto.ec --strip-debug --output "$place/jre"
+"$jlink" --add-modules java.se --strip-debug --output "$place/jre"
 mkdir "$place/bin" "$place/data"
 for tool in bash env dirname readlink stty cut mktemp mv rm; do
     ln -s "$(command -v "$tool")" "$place/bin/$tool"

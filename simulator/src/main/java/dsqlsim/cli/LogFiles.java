@@ -109,7 +109,7 @@ final class LogFiles {
                 return count;
             }
 
-            /** A pipe cannot tell, and gzip reads its next member only if bytes seem to be available. */
+            // A pipe cannot tell, and gzip reads its next member only if bytes seem to be available.
             @Override
             public int available() {
                 return 1;

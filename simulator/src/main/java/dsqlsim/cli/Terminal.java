@@ -62,6 +62,7 @@ final class Terminal {
         return CONTROL.matcher(text.replace("\r\n", "\n")).replaceAll("?");
     }
 
+    @SuppressWarnings("SystemConsoleNull") // Without a terminal, the console is null by default.
     private static boolean is(String stream) {
         String known = System.getProperty("dsqlsim.terminals");
         if (known != null) {

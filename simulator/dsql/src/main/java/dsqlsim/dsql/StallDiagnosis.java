@@ -97,6 +97,7 @@ final class StallDiagnosis {
         return stopped;
     }
 
+    @SuppressWarnings("AnnotateFormatMethod")
     private void say(String format, Object... arguments) {
         sentences.add(() -> String.format(Locale.ROOT, format, arguments));
     }

@@ -77,6 +77,7 @@ public final class DialectRules {
     }
 
     /** Returns false if no common statement with this start can match an entry. */
+    @SuppressWarnings("JdkObsolete") // The match may continue in text that follows.
     private static boolean mayMatch(RuleEntry entry, String start) {
         Matcher match = entry.pattern.matcher(start);
         return entry.part == StatementPart.STATEMENT && (match.find() || match.hitEnd());

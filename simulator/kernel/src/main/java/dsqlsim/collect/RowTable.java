@@ -147,6 +147,7 @@ public final class RowTable {
     }
 
     /** Sets all numbers of a row to 0; where few rows are used, it takes no memory then. */
+    @SuppressWarnings("ReferenceEquality")
     public void remove(int row) {
         int place = find(row);
         if (place == NOWHERE) {

@@ -304,6 +304,7 @@ final class LadderQueue extends WaitingEvents {
         private int used = 1;
 
         /** A slot for an event, at its time and rank, in place of any that it had. */
+        @SuppressWarnings("ReferenceEquality")
         int take(Event what) {
             int slot = free;
             if (slot != 0) {

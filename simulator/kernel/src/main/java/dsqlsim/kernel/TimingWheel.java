@@ -85,6 +85,7 @@ final class TimingWheel extends WaitingEvents {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     void remove(Event event) {
         Event before = heads[tick(event.time)];
         if (before == event) {

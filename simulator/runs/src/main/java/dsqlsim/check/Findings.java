@@ -66,6 +66,7 @@ final class Findings {
     }
 
     /** Something is wrong. The sentence is formatted only while few have been told. */
+    @SuppressWarnings("AnnotateFormatMethod")
     void found(String anomaly, String sentence, Object... arguments) {
         anomalies.merge(anomaly, 1L, Long::sum);
         if (first == null && clock != null) {

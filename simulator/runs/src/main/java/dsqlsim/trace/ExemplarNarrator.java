@@ -247,6 +247,7 @@ final class ExemplarNarrator {
         }
 
         /** The next moment at the same node. */
+        @SuppressWarnings("ReferenceEquality")
         private static NodeMoment next(List<NodeMoment> moments, int after) {
             Node node = moments.get(after).node();
             for (int i = after + 1; i < moments.size(); i++) {
@@ -258,6 +259,7 @@ final class ExemplarNarrator {
         }
 
         /** True if it is known what was waited for. */
+        @SuppressWarnings("ReferenceEquality")
         private boolean waiting(Node node, long until) {
             return seen.waits.stream().anyMatch(each -> each.node() == node && each.until() == until);
         }

@@ -33,6 +33,7 @@ abstract class MessageFollower implements Tracer {
     }
 
     /** Removes and returns this follower's note on a message, or returns null. */
+    @SuppressWarnings("ReferenceEquality")
     private TracedMessage unfollow(Message<?> message) {
         TracedMessage before = null;
         for (TracedMessage hop = firstNote(message); hop != null; hop = hop.next) {
@@ -51,6 +52,7 @@ abstract class MessageFollower implements Tracer {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public final void held(Message<?> message) {
         for (TracedMessage hop = firstNote(message); hop != null; hop = hop.next) {
             if (hop.follower == this && hop.heldAt < 0) {

@@ -55,6 +55,7 @@ final class TracedAttempt {
     }
 
     /** True if a message with this name went this way already. */
+    @SuppressWarnings("ReferenceEquality")
     boolean has(TracedMessage like) {
         if ((paths & pathBit(like)) == 0) {
             return false;

@@ -479,6 +479,7 @@ public abstract class Instance extends Node implements LockingDatabase {
     }
 
     /** The running read-only instances that this one reaches. */
+    @SuppressWarnings("ReferenceEquality")
     List<Instance> replicas() {
         List<Instance> replicas = new ArrayList<>();
         for (Node node : world.nodes()) {

@@ -148,6 +148,7 @@ public final class RowLocks {
         }
 
         /** The first other holder whose mode conflicts with a request, or null. */
+        @SuppressWarnings("ReferenceEquality")
         Locker blocker(Locker who, LockMode mode) {
             for (int i = 0; i < holders.size(); i++) {
                 if (holders.get(i) != who && modes.get(i).conflictsWith(mode)) {
@@ -281,6 +282,7 @@ public final class RowLocks {
             return false;
         }
 
+        @SuppressWarnings("ReferenceEquality")
         private boolean leadsTo(Locker from, Locker target) {
             open.clear();
             open.add(from);
@@ -297,6 +299,7 @@ public final class RowLocks {
             return false;
         }
 
+        @SuppressWarnings("ReferenceEquality")
         private static void addBlockers(Locker who, List<Locker> blockers) {
             RowLock lock = who.waitingFor;
             if (lock == null) {

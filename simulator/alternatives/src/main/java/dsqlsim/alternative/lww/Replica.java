@@ -184,7 +184,6 @@ final class Replica extends Node {
         rebuilt.set(world.timers().start(config.rebuildTime, occurrences.next(randomKey, 7)));
     }
 
-    /** Copies the replica within reach that knows this one's own log best, nearest first. */
     /** Returns the time at which a rebuild completes, or {@code Long.MAX_VALUE} if none is in progress. */
     long rebuiltAtNanos() {
         return rebuilt.dueNanos();

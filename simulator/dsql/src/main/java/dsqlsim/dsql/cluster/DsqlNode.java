@@ -77,6 +77,7 @@ public abstract class DsqlNode extends Node {
     }
 
     /** Tells the control plane that another node's answer was late or missing. A node complains about itself if its work is slow. */
+    @SuppressWarnings("ReferenceEquality")
     public final void complain(DsqlNode other) {
         if (mayComplain(other)) {
             complainedAt = world.now();

@@ -36,6 +36,7 @@ record ClusterPart(int region, int zone, @Nullable DsqlNode node) {
         return node == null && zone < 0;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     boolean contains(DsqlNode other) {
         if (node != null) {
             return other == node;

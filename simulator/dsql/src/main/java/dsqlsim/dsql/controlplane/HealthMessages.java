@@ -102,6 +102,7 @@ public final class HealthMessages {
             to.send(route[hop + 1], new HealthProbe(id, route, hop + 1, outboundAt, seen, queued, leads));
         }
 
+        @SuppressWarnings("ReferenceEquality")
         private @Nullable ProbeFailure observe() {
             HealthRules rules = to.config().health;
             if (to != route[0]

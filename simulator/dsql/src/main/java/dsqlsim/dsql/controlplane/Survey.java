@@ -201,6 +201,7 @@ final class Survey {
         return choices[(int) Randomness.below(self.draw(16, probes++), choices.length)];
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void probeIfMembers(DsqlNode near, DsqlNode far) {
         Path path = new Path(near, far);
         if (near != far && far.region < layout.fullRegions && joinsMembers(path)) {
