@@ -20,7 +20,7 @@ jobs:
         run: |
           git clone "$DSQLSIM_REPOSITORY" .dsqlsim-source
           git -C .dsqlsim-source checkout "$DSQLSIM_REF"
-          mvn -f .dsqlsim-source -q -Dquick -DskipTests install
+          mvn -f .dsqlsim-source -q -Dquick -DskipTests -Denforcer.skip install
       # The time limit is on this step, so that the next one still runs.
       - run: mvn -B test -Dtest=NightlySearch -Dtries=500 -Dseed="$GITHUB_RUN_ID"
         timeout-minutes: 120
