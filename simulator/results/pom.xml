@@ -10,7 +10,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-kernel</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
   <profiles>
     <profile>
