@@ -3,16 +3,14 @@ package dsqlsim.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.victools.jsonschema.generator.FieldScope;
 import com.github.victools.jsonschema.generator.Option;
 import com.github.victools.jsonschema.generator.OptionPreset;
 import com.github.victools.jsonschema.generator.SchemaGenerator;
 import com.github.victools.jsonschema.generator.SchemaGeneratorConfigBuilder;
 import com.github.victools.jsonschema.generator.SchemaVersion;
-import com.github.victools.jsonschema.module.jackson.JacksonModule;
 import com.github.victools.jsonschema.module.jackson.JacksonOption;
+import com.github.victools.jsonschema.module.jackson.JacksonSchemaModule;
 import dsqlsim.report.Diff.TransactionChanges;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import java.io.IOException;
@@ -23,6 +21,8 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The JSON Schema that a record stands for, and whether it is the published one. */
 final class RecordSchema {
@@ -86,7 +86,7 @@ final class RecordSchema {
                         Option.MAP_VALUES_AS_ADDITIONAL_PROPERTIES,
                         Option.DEFINITIONS_FOR_ALL_OBJECTS,
                         Option.NULLABLE_ARRAY_ITEMS_ALLOWED)
-                .with(new JacksonModule(
+                .with(new JacksonSchemaModule(
                         JacksonOption.FLATTENED_ENUMS_FROM_JSONPROPERTY,
                         JacksonOption.RESPECT_JSONPROPERTY_ORDER,
                         JacksonOption.RESPECT_JSONPROPERTY_REQUIRED));

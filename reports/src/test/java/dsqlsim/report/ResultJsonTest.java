@@ -1,6 +1,7 @@
 package dsqlsim.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsqlsim.report.ResultJson.UnreadableResultException;
@@ -9,6 +10,17 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ResultJsonTest {
+    @Test
+    void aDamagedLineIsAnIoError() {
+        assertThatIOException().isThrownBy(() -> ResultJson.readLine("{\"status\":", StudySummary.class));
+    }
+
+    @Test
+    void aFormatOfAnotherTypeIsRefused() {
+        assertThatThrownBy(() -> ResultJson.readRisk("{\"dsqlsim-risk\": []}"))
+                .hasMessage("not a risk result of format 1");
+    }
+
     @Test
     void readsBackWhatItWrote() throws UnreadableResultException {
         String text = ResultJson.write(Sample.regionIsolation());

@@ -1,12 +1,10 @@
 package dsqlsim.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dsqlsim.assess.SharedRunner;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.json.JsonObject;
 import dsqlsim.lab.LabAssessment;
 import dsqlsim.lab.LabEngine;
@@ -32,6 +30,9 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The laboratory's page with the simulator behind it, for this machine alone. A question is a POST of JSON, and its answer is a JSON value a
@@ -48,7 +49,7 @@ final class LabServer implements AutoCloseable {
             "js", "text/javascript; charset=utf-8",
             "svg", "image/svg+xml");
     private static final Set<String> SIMULATING = Set.of("run", "ranges", "diff", "compare", "assess", "step");
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = JsonFormat.mapper().build();
     private static final int CORES = Runtime.getRuntime().availableProcessors();
     private static final Tasks ALL_CORES = Parallel.on(CORES);
 
@@ -140,7 +141,7 @@ final class LabServer implements AutoCloseable {
             exchange.sendResponseHeaders(200, 0);
             LabProgress progress = new LabProgress(exchange.getResponseBody());
             progress.await(threads.submit(() -> answer(name, question, progress)), SIMULATING.contains(name));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             send(exchange, 400, "text/plain", "expected JSON: " + e.getOriginalMessage());
         } catch (UncheckedIOException e) {
             // The browser disconnected, and the run has been cancelled.
@@ -176,9 +177,9 @@ final class LabServer implements AutoCloseable {
 
     private static String ask(String name, JsonNode question, LabProgress progress)
             throws InvalidScenario, InterruptedException {
-        String path = question.path("path").asText();
-        String text = question.path("text").asText();
-        String original = question.path("original").asText();
+        String path = JsonFormat.text(question.path("path"));
+        String text = JsonFormat.text(question.path("text"));
+        String original = JsonFormat.text(question.path("original"));
         return switch (name) {
             case "gallery" -> LabEngine.gallery();
             case "check" -> LabEngine.check(path, text, original);
@@ -190,18 +191,18 @@ final class LabServer implements AutoCloseable {
                 assess(new LabAssessment(
                         path,
                         text,
-                        question.path("alternative").asText(),
-                        question.path("until").asText(),
+                        JsonFormat.text(question.path("alternative")),
+                        JsonFormat.text(question.path("until")),
                         progress,
                         progress::event));
             case "step" ->
                 LabEngine.step(
                         path,
                         text,
-                        question.path("breakpoint").asText(),
-                        question.path("event").asDouble(),
-                        question.path("transaction").asText(),
-                        question.path("every").asBoolean(),
+                        JsonFormat.text(question.path("breakpoint")),
+                        question.path("event").asDouble(0),
+                        JsonFormat.text(question.path("transaction")),
+                        question.path("every").asBoolean(false),
                         progress);
             case "breakpoints" -> LabEngine.breakpoints();
             case "override" -> LabEngine.override(path, text, overrides(question));
@@ -209,15 +210,15 @@ final class LabServer implements AutoCloseable {
                 LabEngine.set(
                         path,
                         text,
-                        question.path("id").asText(),
-                        question.path("value").asText(),
+                        JsonFormat.text(question.path("id")),
+                        JsonFormat.text(question.path("value")),
                         original);
             case "pull" ->
                 LabEngine.pull(
                         path,
                         text,
-                        question.path("fault").asText(),
-                        question.path("nanos").asDouble());
+                        JsonFormat.text(question.path("fault")),
+                        question.path("nanos").asDouble(0));
             case "model" -> LabEngine.model();
             case "schema" -> LabEngine.schema();
             case "regions" -> LabEngine.regions();
@@ -226,12 +227,12 @@ final class LabServer implements AutoCloseable {
     }
 
     private static List<String> overrides(JsonNode question) {
-        return question.path("overrides").valueStream().map(JsonNode::asText).toList();
+        return question.path("overrides").valueStream().map(JsonFormat::text).toList();
     }
 
     private static Scenario scenario(JsonNode question) throws InvalidScenario {
         return ScenarioReader.read(
-                question.path("path").asText(), question.path("text").asText(), List.of());
+                JsonFormat.text(question.path("path")), JsonFormat.text(question.path("text")), List.of());
     }
 
     private static String assess(LabAssessment assessment) throws InterruptedException {

@@ -1,14 +1,9 @@
 package dsqlsim.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.collect.Iterables;
 import dsqlsim.files.FileOutput;
 import dsqlsim.files.FileOutput.UnwritableOutputException;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.render.document.ComposedReport;
 import dsqlsim.render.study.ComparisonReport;
 import dsqlsim.render.text.Screen;
@@ -28,6 +23,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.PropertyNamingStrategies;
 
 /** Lines on standard output, ended the same way everywhere. */
 final class Output {
@@ -140,21 +139,18 @@ final class Output {
 
     /** Records as JSON: the same bytes everywhere. */
     static final class JsonFile {
-        private static final ObjectWriter WRITER = JsonMapper.builder()
+        private static final ObjectWriter WRITER = JsonFormat.mapper()
                 .propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE)
                 .build()
-                .writer(new DefaultPrettyPrinter()
+                .writer()
+                .with(new DefaultPrettyPrinter()
                         .withObjectIndenter(new DefaultIndenter("  ", "\n"))
                         .withArrayIndenter(new DefaultIndenter("  ", "\n")));
 
         private JsonFile() {}
 
         static String text(Object value) {
-            try {
-                return WRITER.writeValueAsString(value) + "\n";
-            } catch (JsonProcessingException e) {
-                throw new AssertionError("cannot serialize the output", e);
-            }
+            return WRITER.writeValueAsString(value) + "\n";
         }
 
         /** Writes a file if one is wanted: {@code file} may be null. */

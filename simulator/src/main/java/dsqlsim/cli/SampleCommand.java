@@ -1,13 +1,8 @@
 package dsqlsim.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamWriteFeature;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dsqlsim.files.FileOutput;
 import dsqlsim.files.FileOutput.UnwritableOutputException;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.random.Distribution;
 import dsqlsim.random.DistributionParser;
 import dsqlsim.random.DistributionParser.MalformedDistribution;
@@ -26,6 +21,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.databind.ObjectWriter;
 
 /** Draws from a distribution of the scenario language and shows what comes out. */
 @Command(
@@ -130,15 +128,11 @@ public final class SampleCommand implements Callable<Integer> {
     }
 
     private static String write(DrawStatistics summary) {
-        ObjectWriter writer = JsonMapper.builder()
-                .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER) // Double.toString changed with JDK 19.
+        ObjectWriter writer = JsonFormat.mapper()
                 .build()
-                .writer(new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n")));
-        try {
-            return writer.writeValueAsString(summary) + "\n";
-        } catch (JsonProcessingException e) {
-            throw new AssertionError("a summary that cannot be written", e);
-        }
+                .writer()
+                .with(new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n")));
+        return writer.writeValueAsString(summary) + "\n";
     }
 
     private void print(Distribution law, DrawStatistics summary) {

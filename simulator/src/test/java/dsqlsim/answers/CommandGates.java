@@ -4,8 +4,6 @@ import static dsqlsim.answers.Gate.assertFails;
 import static dsqlsim.answers.Gate.assertFailsOrNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.answers.PlantedMiss.MissKind;
 import dsqlsim.assess.Assessor;
 import dsqlsim.assess.matrix.AssessmentRequest;
@@ -25,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The ways to a verdict of the command line and of the web UI's engine. */
 final class CommandGates {
@@ -134,7 +134,7 @@ final class CommandGates {
                 Files.writeString(folder.resolve("planted.yaml"), miss.text()).toString(),
                 "--only=" + miss.row() + (miss.kind() == MissKind.FAULT ? ",instance" : ""));
         List<String> outputs = outputs(answer, formats, folder);
-        boolean recommended = json(outputs.get(2)).get("recommended").asText().equals("planted");
+        boolean recommended = json(outputs.get(2)).get("recommended").asString().equals("planted");
         assertFailsOrNames(miss, answer.status() == 0 || recommended, outputs);
     }
 
@@ -152,7 +152,7 @@ final class CommandGates {
         List<String> outputs = outputs(answer, formats, folder);
         assertFailsOrNames(miss, answer.status() == 0, outputs);
         for (JsonNode finding : json(outputs.get(2)).get("findings")) {
-            assertSavedFileFails(finding.get("reproduce").asText());
+            assertSavedFileFails(finding.get("reproduce").asString());
         }
     }
 
@@ -215,7 +215,7 @@ final class CommandGates {
                 ScenarioReader.read("passing.yaml", miss.passing(), List.of()),
                 ScenarioReader.read("system.yaml", miss.text(), List.of()),
                 share -> {}));
-        String report = answer.get("report").asText();
+        String report = answer.get("report").asString();
         assertFails(miss, !report.matches("(?s).*(FAIL|UNKNOWN).*"), report);
     }
 
@@ -237,11 +237,11 @@ final class CommandGates {
                 all.until(),
                 List.of(miss.row()));
         JsonNode answer = json(lab.answer(new Assessor(oneRow, CellRun::simulate, Tasks.IN_TURN, lab).run()));
-        assertFailsOrNames(miss, passes(answer), List.of(answer.get("report").asText()));
+        assertFailsOrNames(miss, passes(answer), List.of(answer.get("report").asString()));
     }
 
     private static boolean passes(JsonNode answer) {
-        return !List.of("FAIL", "UNKNOWN").contains(answer.at("/status/text").asText());
+        return !List.of("FAIL", "UNKNOWN").contains(answer.at("/status/text").asString());
     }
 
     private static JsonNode json(String text) throws IOException {

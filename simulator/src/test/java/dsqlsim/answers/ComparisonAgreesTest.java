@@ -2,10 +2,9 @@ package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.diagnosis.BilledInstances;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.render.page.ReportPage;
 import dsqlsim.render.study.ComparisonReport;
 import dsqlsim.render.text.MarkdownReport;
@@ -27,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.DeserializationFeature;
 
 /** The counterpart of {@link DocumentAgreesTest} for {@code compare} and {@code decide}: terminal, page and JSON agree. */
 @Tag("slow")
@@ -94,8 +94,9 @@ class ComparisonAgreesTest {
                                 .toArray(String[]::new))
                 .text()
                 .replaceFirst("\nwrote .*", "");
-        Comparison comparison = new JsonMapper()
+        Comparison comparison = JsonFormat.mapper()
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .build()
                 .readValue(json.toFile(), Comparison.class);
         String markdown = MarkdownReport.render(ComparisonReport.of(comparison));
         String page = ReportPage.render(ComparisonReport.of(comparison), comparison.version());

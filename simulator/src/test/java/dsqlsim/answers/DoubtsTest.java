@@ -3,7 +3,6 @@ package dsqlsim.answers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.kit.RunOutcome;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.ObjectMapper;
 
 /** A doubt withholds the passes that it could change, on every way to a verdict. The inputs are in the folder {@code doubts}. */
 @Tag("slow")
@@ -89,7 +89,8 @@ class DoubtsTest {
         assertThat(answer.badge()).isEqualTo(PassStatus.UNKNOWN);
         assertThat(answer.status()).isEqualTo(1);
         assertThat(answer.junit()).contains("<failure", step);
-        assertThat(new ObjectMapper().readTree(web).at("/status/text").asText()).isEqualTo("UNKNOWN");
+        assertThat(new ObjectMapper().readTree(web).at("/status/text").asString())
+                .isEqualTo("UNKNOWN");
     }
 
     @ParameterizedTest

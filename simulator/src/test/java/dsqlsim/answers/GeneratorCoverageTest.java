@@ -2,8 +2,6 @@ package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import java.io.IOException;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The generator covers the scenario format, and each valid pair of its features. */
 class GeneratorCoverageTest {

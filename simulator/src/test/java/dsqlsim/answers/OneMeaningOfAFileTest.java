@@ -2,8 +2,6 @@ package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dsqlsim.assess.advice.Assessments;
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.report.PassStatus;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The commands give one ledger the same answer. */
 @Tag("slow")
@@ -131,7 +131,7 @@ class OneMeaningOfAFileTest {
         String brief = text.replace("duration: 12m", "duration: 30s").replace("region: {rto: 10m}", "zone: {rto: 1m}");
 
         JsonNode column = alternative(brief, "dsql", "zone");
-        assertThat(column.get("verdict").asText()).isEqualTo("met");
+        assertThat(column.get("verdict").asString()).isEqualTo("met");
         assertThat(column.get("changes").toString()).contains("retry conflicts");
         assertThat(CommandAnswer.of(brief, "run", "--as=dsql").text()).containsPattern(words("retry conflicts"));
         assertThat(CommandAnswer.of(brief, "sweep", "--vary=topology.architecture=aurora-global,dsql-multi-region")

@@ -2,9 +2,6 @@ package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.assess.advice.Assessments;
 import dsqlsim.assess.matrix.FailureRow;
@@ -22,6 +19,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A column of {@code assess --architectures} equals the assessment of the file that {@code --out} saves for it. */
 @Tag("slow")
@@ -59,7 +59,7 @@ class PortedColumnTest implements AnswerProperty {
 
         assertThat(cells(both, other)).isNotEmpty().isEqualTo(cells(alone, other));
         ObjectNode column = (ObjectNode) both.at("/architectures/1");
-        column.remove("changes").forEach(each -> assertThat(saved).contains(each.asText()));
+        column.remove("changes").forEach(each -> assertThat(saved).contains(each.asString()));
         assertThat(column).isEqualTo(((ObjectNode) alone.at("/architectures/0")).without("changes"));
     }
 
@@ -74,7 +74,7 @@ class PortedColumnTest implements AnswerProperty {
     private static List<JsonNode> cells(JsonNode result, Architecture architecture) {
         List<JsonNode> cells = new ArrayList<>();
         result.get("cells").forEach(cells::add);
-        cells.removeIf(each -> !each.get("architecture").asText().equals(architecture.name()));
+        cells.removeIf(each -> !each.get("architecture").asString().equals(architecture.name()));
         return cells;
     }
 }

@@ -2,8 +2,6 @@ package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.assess.matrix.AssessmentRequest;
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.scenario.InvalidScenario;
@@ -20,6 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Each column of a review is exactly the assessment of its file alone. */
 @Tag("slow")
@@ -77,12 +77,12 @@ class ReviewColumnsTest implements AnswerProperty {
             assertThat(review.at("/designs/" + i + "/assessment")).as(name).isEqualTo(assessment);
             assertThat(contents(folder.resolve("review").resolve(name))).isEqualTo(contents(alone));
             assertCellsAgree(table, i, Files.readString(alone.resolve("assessment.md")));
-            if (assessment.at("/architectures/0/verdict").asText().equals("met") && !isExcused(assessment, review)) {
+            if (assessment.at("/architectures/0/verdict").asString().equals("met") && !isExcused(assessment, review)) {
                 passing.add(name);
             }
         }
         assertThat(together.status()).as("exit status").isEqualTo(worst);
-        assertThat(review.get("recommended").asText())
+        assertThat(review.get("recommended").asString("null"))
                 .as("recommended")
                 .isIn(passing.isEmpty() ? List.of("null") : passing);
     }
@@ -100,7 +100,7 @@ class ReviewColumnsTest implements AnswerProperty {
         for (JsonNode cell : assessment.get("cells")) {
             if (!cell.hasNonNull("verdict")
                     && judged.contains(cell.get("failure"))
-                    && cell.at("/effect/detail/downtime/kind").asText().equals("until-repair")) {
+                    && cell.at("/effect/detail/downtime/kind").asString().equals("until-repair")) {
                 return true;
             }
         }

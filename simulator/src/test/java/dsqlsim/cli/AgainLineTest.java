@@ -4,8 +4,6 @@ import static dsqlsim.cli.ShellCommand.run;
 import static dsqlsim.cli.ShellCommand.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.conclude.Reproduction;
@@ -22,6 +20,8 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The printed {@code again:} command, parsed by a real shell, gives the same result. */
 @DisabledOnOs(OS.WINDOWS)
@@ -72,9 +72,9 @@ class AgainLineTest {
                     .result();
             assertThat(result.faults()).hasSize(2);
             JsonNode again = JSON.readTree(shell(result.run().reproduce() + " --json -"));
-            assertThat(again.at("/run/fingerprint").asText())
+            assertThat(again.at("/run/fingerprint").asString())
                     .isEqualTo(result.run().fingerprint());
-            assertThat(again.at("/scenario/sha256").asText())
+            assertThat(again.at("/scenario/sha256").asString())
                     .isEqualTo(result.scenario().sha256());
         }
     }

@@ -2,8 +2,6 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dsqlsim.report.ResultJson;
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 @Tag("slow")
 class AssessCommandTest {
@@ -131,7 +131,8 @@ class AssessCommandTest {
                         .getSchema(ResultJson.schema("assessment"))
                         .validate(json))
                 .isEmpty();
-        assertThat(json.findValuesAsText("scenario"))
+        assertThat(json.findValues("scenario"))
+                .map(each -> each.asString(""))
                 .filteredOn(each -> !each.isEmpty())
                 .hasSizeGreaterThan(22)
                 .allMatch(each -> Files.exists(out.resolve(each)));

@@ -2,9 +2,6 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An attribute that the import neither reads nor knows to be harmless is reported by name, in both formats and at any depth. */
 class AttributeFatesTest {
@@ -37,7 +37,7 @@ class AttributeFatesTest {
         items.clear();
         JsonKeys.read(report)
                 .get("items")
-                .forEach(each -> items.put(each.get("address").asText(), each));
+                .forEach(each -> items.put(each.get("address").asString(), each));
         return run;
     }
 
@@ -45,12 +45,12 @@ class AttributeFatesTest {
         return items.get(address)
                 .get("reported-attributes")
                 .valueStream()
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .toList();
     }
 
     private String fate(String address) {
-        return items.get(address).get("fate").asText();
+        return items.get(address).get("fate").asString();
     }
 
     @ParameterizedTest
@@ -64,7 +64,7 @@ class AttributeFatesTest {
         Map<String, Set<String>> expected = new LinkedHashMap<>();
         for (JsonNode resource :
                 root.path(root.has("values") ? "values" : "planned_values").findParents("mode")) {
-            String address = resource.get("address").asText();
+            String address = resource.get("address").asString();
             if (fate(address).matches("exact|approximated")) {
                 assertThat(reported(address))
                         .as("defaults are harmless")

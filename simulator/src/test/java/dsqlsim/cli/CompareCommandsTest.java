@@ -2,8 +2,6 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The commands that put several runs side by side, as a user calls them. */
 @Tag("slow")
@@ -80,7 +80,7 @@ class CompareCommandsTest {
         assertThat(answer.toFile().list()).containsExactlyInAnyOrder("answer.png", "answer.md");
         JsonNode written = valid("comparison");
         assertThat(written.path("results").size()).isGreaterThanOrEqualTo(2);
-        assertThat(written.path("workload-fingerprint").asText()).hasSize(16);
+        assertThat(written.path("workload-fingerprint").asString()).hasSize(16);
         assertThat(Files.readString(markdown)).containsPattern("HOLDS [^\n]*durability");
         assertThat(written.toString()).doesNotContain(folder.toString());
     }
@@ -203,7 +203,7 @@ class CompareCommandsTest {
                 .isZero();
         JsonNode twin = valid("result").path("twin");
         assertThat(twin.at("/first-event/at").asDouble()).isEqualTo(1.5);
-        assertThat(twin.at("/first-event/a").asText()).contains("crash");
+        assertThat(twin.at("/first-event/a").asString()).contains("crash");
         assertThat(twin.at("/transactions/failed").asLong()
                         + twin.at("/transactions/gave-up").asLong())
                 .isPositive();
@@ -255,7 +255,7 @@ class CompareCommandsTest {
                         markdown.toString()))
                 .isZero();
         JsonNode written = valid("impact");
-        assertThat(written.at("/metrics/0/metric").asText()).isEqualTo("rto");
+        assertThat(written.at("/metrics/0/metric").asString()).isEqualTo("rto");
         assertThat(written.path("metrics").size()).isEqualTo(3);
         assertThat(Files.readString(markdown)).contains("### abort-rate, baseline");
         assertThat(run("assumptions", "--metric", "rto")).isEqualTo(2);

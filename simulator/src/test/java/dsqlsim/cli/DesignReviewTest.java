@@ -3,8 +3,6 @@ package dsqlsim.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dsqlsim.report.ResultJson;
@@ -22,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code assess} with several files. In a command, {@code @} is the test's folder. */
 @Tag("slow")
@@ -75,9 +75,9 @@ class DesignReviewTest {
                         .getSchema(ResultJson.schema("review"))
                         .validate(review))
                 .isEmpty();
-        assertThat(review.get("recommended").asText()).isEqualTo("fast");
-        assertThat(review.get("verdict").asText()).isEqualTo("missed");
-        assertThat(review.get("reproduce").asText())
+        assertThat(review.get("recommended").asString()).isEqualTo("fast");
+        assertThat(review.get("verdict").asString()).isEqualTo("missed");
+        assertThat(review.get("reproduce").asString())
                 .isEqualTo(
                         "dsqlsim assess slow.yaml fast.yaml --seed 1 --only instance --until matrix --owner payments");
         assertThat(review.at("/designs/1/assessment")).isEqualTo(json("out/fast/assessment.json"));
@@ -106,7 +106,7 @@ class DesignReviewTest {
 
         assertThat(assess(REVIEW)).as(errors).isZero();
         assertThat(errors).containsOnlyOnce("reused").containsPattern("fast \\(reused.*\n\\z");
-        assertThat(json("out/review.json").findValuesAsText("folder")).containsExactly("slow.2", "fast");
+        assertThat(json("out/review.json").findValuesAsString("folder")).containsExactly("slow.2", "fast");
 
         Files.writeString(folder.resolve("slow.yaml"), SLOW);
         assertThat(assess(REVIEW)).isEqualTo(1);
@@ -121,7 +121,7 @@ class DesignReviewTest {
 
         assertThat(assess(REVIEW)).as(errors).isEqualTo(1);
         assertThat(own).hasContent("mine");
-        assertThat(json("out/review.json").findValuesAsText("folder")).containsExactly("slow.2", "fast");
+        assertThat(json("out/review.json").findValuesAsString("folder")).containsExactly("slow.2", "fast");
     }
 
     @Test
@@ -153,7 +153,7 @@ class DesignReviewTest {
                         "connections.wait | not stated | 3s",
                         "Each design");
         assertThat(json("out/fast/assessment.json").at("/architectures/0/further-keys"))
-                .extracting(each -> each.get("key").asText())
+                .extracting(each -> each.get("key").asString())
                 .contains("arrivals", "connections.wait", "aurora.dns-update")
                 .doesNotContain("timeout", "connections.pool", "x-note", "name", "topology.regions");
     }
@@ -288,7 +288,7 @@ class DesignReviewTest {
         assertThat(printed.replaceAll("\\s+", " "))
                 .contains("Recommended: dsql. Only it meets the objectives, if the application retries conflicts");
         assertThat(Stream.of(0, 1, 2).map(each -> "/designs/" + each + "/assessment/cells"))
-                .map(each -> json("r.json").at(each).findValuesAsText("verdict"))
+                .map(each -> json("r.json").at(each).findValuesAsString("verdict"))
                 .containsExactly(
                         List.of("met", "missed", "missed"),
                         List.of("met", "missed", "missed"),

@@ -53,7 +53,7 @@ class ExploreFolderTest {
         String state = changeModel();
         assertThat(explore(options + 2)).isZero();
         assertThat(printed).contains("different model");
-        assertThat(JsonKeys.read(file("result.json")).path("model").asText()).isEqualTo("000000000000");
+        assertThat(JsonKeys.read(file("result.json")).path("model").asString()).isEqualTo("000000000000");
         assertThat(explore(options + 3)).isEqualTo(2);
         assertThat(printed).contains("different model", "--runs 2");
         assertThat(file("exploration.json")).hasContent(state);

@@ -44,7 +44,7 @@ class ImportCommandTest {
                 .isEqualTo(2);
         assertThat(printed.toString()).contains(script + ":3: CALL");
         assertThat(out).doesNotExist();
-        assertThat(JsonKeys.read(report).findValuesAsText("fate"))
+        assertThat(JsonKeys.read(report).findValuesAsString("fate"))
                 .containsExactly("exact", "exact", "unsupported", "exact");
 
         assertThat(run("import", "pgbench", "-f", script + "@2", "--out", out, "--partial"))

@@ -3,7 +3,6 @@ package dsqlsim.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dsqlsim.pgbench.LogReport.LoggedType;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.parse.Library;
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 @Tag("slow")
 class ImportLogCommandTest {

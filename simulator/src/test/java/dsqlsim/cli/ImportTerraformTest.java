@@ -2,9 +2,6 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.Library;
 import dsqlsim.testing.Campaign;
@@ -19,6 +16,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The fixtures are the output of the real Terraform; their folder has the sources. */
 @Tag("slow")
@@ -54,11 +54,19 @@ class ImportTerraformTest {
     private static void remove(JsonNode root, String prefix) {
         for (JsonNode list : List.of(root.at("/planned_values/root_module/resources"), root.get("resource_changes"))) {
             for (var each = list.iterator(); each.hasNext(); ) {
-                if (each.next().get("address").asText().startsWith(prefix)) {
+                if (each.next().get("address").asString().startsWith(prefix)) {
                     each.remove();
                 }
             }
         }
+    }
+
+    @Test
+    void anIndexCanBeDeeplyNested() throws IOException {
+        String index = "\"index\": " + "[".repeat(600) + "]".repeat(600);
+        String state = Files.readString(plan("state")).replaceFirst("\"mode\":", index + ", \"mode\":");
+        assertThat(run(Files.writeString(folder.resolve("deep.json"), state)).status())
+                .isZero();
     }
 
     @Test
@@ -84,9 +92,9 @@ class ImportTerraformTest {
         assertThat(report).content().doesNotContain("SECRET");
         JsonNode written = JsonKeys.read(report);
         assertThat(written.get("findings")).isEmpty();
-        assertThat(written.get("items").findValuesAsText("address"))
+        assertThat(written.get("items").findValuesAsString("address"))
                 .containsExactlyElementsOf(
-                        JsonKeys.read(plan("shop")).get("resource_changes").findValuesAsText("address"));
+                        JsonKeys.read(plan("shop")).get("resource_changes").findValuesAsString("address"));
     }
 
     @Test

@@ -1,7 +1,5 @@
 package dsqlsim.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dsqlsim.testing.KeyPaths;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +11,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Lists the key paths of a JSON document or a JSON Schema, such as {@code .faults[].rpo.lost}. */
 final class JsonKeys {
@@ -36,10 +36,8 @@ final class JsonKeys {
         SortedMap<String, Boolean> paths = new TreeMap<>();
         visit(schema, schema, "", List.of(), (path, node) -> {
             List<String> required =
-                    node.path("required").valueStream().map(JsonNode::asText).toList();
-            node.path("properties")
-                    .fieldNames()
-                    .forEachRemaining(key -> paths.put(path + "." + key, required.contains(key)));
+                    node.path("required").valueStream().map(JsonNode::asString).toList();
+            node.path("properties").propertyNames().forEach(key -> paths.put(path + "." + key, required.contains(key)));
         });
         return paths;
     }
@@ -61,7 +59,7 @@ final class JsonKeys {
         if (!node.isObject()) {
             return;
         }
-        String reference = node.path("$ref").asText("");
+        String reference = node.path("$ref").asString("");
         if (!reference.isEmpty() && !entered.contains(reference)) {
             List<String> deeper = new ArrayList<>(entered);
             deeper.add(reference);

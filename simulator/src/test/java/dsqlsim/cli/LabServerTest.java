@@ -2,8 +2,6 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.lab.LabEngine;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The laboratory's server answers its own page, and nobody else. */
 @Isolated
@@ -79,11 +79,11 @@ class LabServerTest {
         assertThat(run).hasSizeGreaterThan(10);
         assertThat(run.subList(0, run.size() - 1))
                 .allSatisfy(line -> assertThat(line.get("progress").asDouble()).isBetween(0.0, 1.0));
-        assertThat(run.get(run.size() - 1).at("/answer/report").asText()).startsWith("<!doctype html>");
+        assertThat(run.get(run.size() - 1).at("/answer/report").asString()).startsWith("<!doctype html>");
         // Heartbeats can precede the answer.
         assertThat(ask("run", TEXT + "x: 1\n"))
                 .last()
-                .satisfies(line -> assertThat(line.path("error").asText()).contains("a.yaml:6:1: unknown field 'x'"));
+                .satisfies(line -> assertThat(line.path("error").asString()).contains("a.yaml:6:1: unknown field 'x'"));
     }
 
     @Test

@@ -3,8 +3,6 @@ package dsqlsim.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.kit.RunOutcome;
 import dsqlsim.lab.LabEngine;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The terminal, the page, the web UI and a Java assertion state the same summary. */
 @Tag("slow")
@@ -50,14 +50,14 @@ class OneSummaryTest {
                 settings: {rds.promotion-time: 150s}
                 """);
         assertThat(summary.text()).contains("membership.detect", "rds.promotion-time has no effect");
-        assertThat(web.at("/deciding/0").asText()).isEqualTo("membership.detect");
+        assertThat(web.at("/deciding/0").asString()).isEqualTo("membership.detect");
     }
 
     @Test
     void ofAnOpenOutage() throws IOException, InvalidScenario {
         Summary summary = statedEverywhere(REGIONS + "faults: [{at: 5s, for: 5s, partition: {isolate: [us-east-1]}}]");
         assertThat(summary.text()).contains("membership.stable-time");
-        assertThat(web.at("/deciding/0").asText()).isEqualTo("membership.stable-time");
+        assertThat(web.at("/deciding/0").asString()).isEqualTo("membership.stable-time");
     }
 
     @Test
@@ -130,11 +130,12 @@ class OneSummaryTest {
         assertStates("the terminal", terminal.toString(), facts);
         String page = Files.readString(html);
         assertStates("the page", visibleText(page), facts);
-        assertThat(web.get("report").asText().equals(page))
+        assertThat(web.get("report").asString().equals(page))
                 .as("the web UI shows that page")
                 .isTrue();
-        assertThat(web.get("answer").asText()).isEqualTo(summary.headline());
-        assertThat(web.at("/status/label").asText()).isEqualTo(summary.status().label());
+        assertThat(web.get("answer").asString()).isEqualTo(summary.headline());
+        assertThat(web.at("/status/label").asString())
+                .isEqualTo(summary.status().label());
         return summary;
     }
 

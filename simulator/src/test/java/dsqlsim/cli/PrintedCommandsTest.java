@@ -3,8 +3,6 @@ package dsqlsim.cli;
 import static dsqlsim.cli.ShellCommand.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.conclude.Reproduction;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Each kind of {@code run} command works when a reader copies it from the terminal, from Markdown or from the page. */
 @DisabledOnOs(OS.WINDOWS)
@@ -49,7 +49,7 @@ class PrintedCommandsTest {
                 copy("run FILE --as aurora-global:US-EAST-2 --estimate --set workload.app.arrivals=400/s"
                         + " --set measure.estimate-budget=10000" + QUESTION);
         assertThat(copied.page).hasSize(2).isEqualTo(copied.terminal);
-        assertThat(located(copied.json.at("/run/estimate/exact").asText())).isEqualTo(copied.page.get(0));
+        assertThat(located(copied.json.at("/run/estimate/exact").asString())).isEqualTo(copied.page.get(0));
 
         RunResult exact = run(copied.page.get(0));
         assertThat(exact.run().estimate()).isNull();
@@ -57,7 +57,7 @@ class PrintedCommandsTest {
         assertThat(ResultJson.line(exact.faults())).contains("us-east-2a").doesNotContain("us-east-1a");
         assertThat(exact.scenario().question()).contains("a  command");
         assertThat(run(copied.page.get(1)).run().fingerprint())
-                .isEqualTo(copied.json.at("/run/fingerprint").asText());
+                .isEqualTo(copied.json.at("/run/fingerprint").asString());
     }
 
     @Test
@@ -93,11 +93,11 @@ class PrintedCommandsTest {
         assertThat(rows).hasSize(count).hasSameSizeAs(copied.page);
         for (int i = 0; i < count; i++) {
             assertThat(copied.page.get(i))
-                    .isEqualTo(located(rows.get(i).get("command").asText()));
+                    .isEqualTo(located(rows.get(i).get("command").asString()));
             RunResult run = run(copied.page.get(i));
             assertThat(run.run().seed()).isEqualTo(rows.get(i).get("seed").asLong());
             assertThat(run.run().architecture())
-                    .isEqualTo(rows.get(i).get("database").asText());
+                    .isEqualTo(rows.get(i).get("database").asString());
         }
     }
 

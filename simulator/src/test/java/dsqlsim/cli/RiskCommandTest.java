@@ -3,8 +3,6 @@ package dsqlsim.cli;
 import static dsqlsim.cli.CommandSession.FOLDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.assess.RecordChecks;
 import dsqlsim.assess.advice.Assessments;
 import dsqlsim.report.PassStatus;
@@ -15,6 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class RiskCommandTest {
     /** One machine, which is away for as long as its zone is. */

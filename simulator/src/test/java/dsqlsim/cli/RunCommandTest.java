@@ -2,8 +2,6 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.kernel.Simulation.EventListener;
 import dsqlsim.run.play.Options;
 import dsqlsim.scenario.InvalidScenario;
@@ -20,6 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class RunCommandTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -80,9 +80,9 @@ class RunCommandTest {
         run("run", small, "--seed", "3", "--set", "workload.orders.arrivals=70/s", "--json", second.toString());
         assertThat(second).hasSameBinaryContentAs(first);
         JsonNode result = JSON.readTree(first.toFile());
-        assertThat(result.path("run").path("reproduce").asText())
+        assertThat(result.path("run").path("reproduce").asString())
                 .isEqualTo("dsqlsim run small.yaml --seed 3 --set workload.orders.arrivals=70/s");
-        assertThat(result.path("scenario").path("path").asText()).isEqualTo("small.yaml");
+        assertThat(result.path("scenario").path("path").asString()).isEqualTo("small.yaml");
     }
 
     @Test

@@ -3,8 +3,6 @@ package dsqlsim.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -13,6 +11,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class SampleCommandTest {
     @TempDir
@@ -34,8 +34,7 @@ class SampleCommandTest {
         assertThat(run("exponential(10ms)", "--n", "100000", "--seed", "101", "--json", file.toString()))
                 .isZero();
         JsonNode json = new ObjectMapper().readTree(Files.readString(file));
-        assertThat(json.fieldNames())
-                .toIterable()
+        assertThat(json.propertyNames())
                 .containsExactly("n", "mean", "var", "sd", "min", "max", "quantiles", "ks", "lag1");
         assertThat(json.get("n").asInt()).isEqualTo(100_000);
         assertThat(json.get("mean").asDouble()).isCloseTo(0.010, within(4 * 0.010 / Math.sqrt(100_000)));

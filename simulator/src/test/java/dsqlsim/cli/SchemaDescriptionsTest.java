@@ -2,8 +2,6 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.report.ResultJson;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,6 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Each schema that {@code dsqlsim schema} prints describes all its keys. */
 class SchemaDescriptionsTest {
@@ -58,7 +58,7 @@ class SchemaDescriptionsTest {
         node.properties().forEach(each -> {
             String place = path + "/" + each.getKey();
             if (path.endsWith("/properties")
-                    && each.getValue().path("description").asText().isBlank()) {
+                    && each.getValue().path("description").asString().isBlank()) {
                 found.add(place);
             }
             found.addAll(undescribed(each.getValue(), place));

@@ -3,7 +3,6 @@ package dsqlsim.cli;
 import static dsqlsim.cli.CommandSession.FOLDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Sets;
 import dsqlsim.cli.CommandSession.Outcome;
@@ -39,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The files that each release stored still open. {@code stored-data.txt} has the table of cases, and explains its columns. */
 @Tag("slow")
@@ -109,7 +109,7 @@ class StoredDataTest {
     /** Returns the output of {@code diff} for a stored result and the new one. A drill measures a real database, and needs no model. */
     private String difference(String result) throws IOException {
         String output = exitsWith("0", "diff stored.json now.json");
-        boolean sameModel = read(result).at("/run/model").asText().equals(ModelId.current());
+        boolean sameModel = read(result).at("/run/model").asString().equals(ModelId.current());
         assertThat(output.contains("models differ"))
                 .as("whether diff reports a different model: %s", output)
                 .isEqualTo(!sameModel && !result.equals("drill.json"));
@@ -159,7 +159,7 @@ class StoredDataTest {
         unpack("d9e2b012");
         for (String baseline : List.of("assess-finished", "review.json")) {
             exitsWith("1", "assess assess.yaml --out now --measured zone=drill.json --baseline " + baseline);
-            assertThat(read("now/assessment.json").at("/baseline/version").asText())
+            assertThat(read("now/assessment.json").at("/baseline/version").asString())
                     .isEqualTo("0.3.0");
         }
     }
@@ -349,7 +349,7 @@ class StoredDataTest {
         unpack("84e18d67");
         String command = "run pooled.yaml --repeat 2 --out repeated --json now.json";
         assertThat(exitsWith("0", command)).contains("different model", "0.6.0", "format of 'sweep'");
-        assertThat(read("now.json").path("version").asText()).isEqualTo("0.6.0");
+        assertThat(read("now.json").path("version").asString()).isEqualTo("0.6.0");
         Path result = Files.copy(FOLDER.resolve("pooled-result.json"), FOLDER.resolve("repeated/result.json"));
         exitsWith("0", command);
         Files.delete(result);
@@ -415,7 +415,7 @@ class StoredDataTest {
     @ValueSource(strings = {"study-finished/sweep.json", "comparison.json"})
     void storedCommandsRun(String file) throws IOException {
         unpack("0dad6a92");
-        List<String> commands = read(file).findValuesAsText("command");
+        List<String> commands = read(file).findValuesAsString("command");
         assertThat(commands).isNotEmpty();
         for (String command : commands) {
             exitsWith("0", command.substring("dsqlsim ".length()));

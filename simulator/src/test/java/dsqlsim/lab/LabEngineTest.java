@@ -3,9 +3,6 @@ package dsqlsim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.cli.RunCommand;
 import dsqlsim.parallel.Tasks;
 import dsqlsim.run.conclude.ModelId;
@@ -28,6 +25,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A page is told what the command line tells. */
 @Tag("slow")
@@ -41,19 +41,19 @@ class LabEngineTest {
             """;
 
     @Test
-    void theGalleryHasEveryBundledScenario() throws InvalidScenario, JsonProcessingException {
+    void theGalleryHasEveryBundledScenario() throws InvalidScenario, JacksonException {
         JsonNode all = read(LabEngine.gallery());
         assertThat(all).hasSize(Library.NAMES.size());
         for (JsonNode each : all) {
-            String name = each.get("name").asText();
-            assertThat(each.get("text").asText()).isEqualTo(Library.bundled(name));
-            assertThat(each.get("question").asText())
+            String name = each.get("name").asString();
+            assertThat(each.get("text").asString()).isEqualTo(Library.bundled(name));
+            assertThat(each.get("question").asString())
                     .isEqualTo(Library.load(name, List.of()).question());
         }
     }
 
     @Test
-    void problemsHaveTheirPlace() throws JsonProcessingException {
+    void problemsHaveTheirPlace() throws JacksonException {
         JsonNode wrong = read(LabEngine.check("a.yaml", TEXT.replace("duration", "durration"), TEXT));
         assertThat(wrong.get("ok").asBoolean()).isFalse();
         assertThat(wrong.get("problems"))
@@ -75,17 +75,17 @@ class LabEngineTest {
         new CommandLine(new RunCommand()).execute(file, "--quiet", "--html", page.toString());
         List<Double> shares = new ArrayList<>();
         JsonNode run = read(LabEngine.run(file, text, shares::add));
-        assertThat(run.get("report").asText()).isEqualTo(Files.readString(page));
-        assertThat(run.get("report").asText()).contains(run.get("fingerprint").asText());
+        assertThat(run.get("report").asString()).isEqualTo(Files.readString(page));
+        assertThat(run.get("report").asString()).contains(run.get("fingerprint").asString());
         assertThat(run.get("metrics")).isNotEmpty();
         assertThat(run.get("assumptions"))
                 .isNotEmpty()
-                .allSatisfy(each -> assertThat(each.get("source").asText()).isNotEmpty());
+                .allSatisfy(each -> assertThat(each.get("source").asString()).isNotEmpty());
         assertThat(shares).isSorted().endsWith(1.0).hasSizeGreaterThan(20);
     }
 
     @Test
-    void aRunWithoutAFaultHasAnEmptyListOfRecoveries() throws InvalidScenario, JsonProcessingException {
+    void aRunWithoutAFaultHasAnEmptyListOfRecoveries() throws InvalidScenario, JacksonException {
         JsonNode run = read(LabEngine.run("a.yaml", TEXT, share -> {}));
         assertThat(run.get("recoveries").isArray()).isTrue();
         assertThat(run.get("recoveries")).isEmpty();
@@ -94,7 +94,7 @@ class LabEngineTest {
     /** Seen from the first fault on, a transaction waits for what is cut off; and a run is the same however often it is stopped. */
     @Test
     @FullOnly
-    void aRunIsStoppedAndLookedAt() throws InvalidScenario, JsonProcessingException {
+    void aRunIsStoppedAndLookedAt() throws InvalidScenario, JacksonException {
         Library.Text text = Library.text("region-isolation");
         JsonNode stopped = step(text.content(), "lost-message", 0, "", false);
         JsonNode at = stopped.get("views").get(stopped.get("at").asInt());
@@ -106,10 +106,10 @@ class LabEngineTest {
         assertThat(stopped.get("views")
                         .get(0)
                         .at("/beliefs/leader of shard 1/us-east-2")
-                        .asText())
+                        .asString())
                 .isEqualTo("adjudicator-1.us-east-2a, epoch 1");
 
-        String transaction = stopped.get("transaction").asText();
+        String transaction = stopped.get("transaction").asString();
         long event = at.get("event").asLong();
         assertThat(step(text.content(), "", event, transaction, false)).isEqualTo(stopped);
         JsonNode every = step(text.content(), "", event, transaction, true);
@@ -123,18 +123,18 @@ class LabEngineTest {
     }
 
     @Test
-    void anAbortHasItsReasonInWords() throws InvalidScenario, JsonProcessingException {
+    void anAbortHasItsReasonInWords() throws InvalidScenario, JacksonException {
         JsonNode stopped = step(Library.bundled("hot-key"), "abort", 0, "", false);
         assertThat(stopped.get("views")
                         .get(stopped.get("at").asInt())
                         .get("happened")
                         .toString())
                 .containsPattern("aborted because another transaction committed main/\\d+ first");
-        assertThat(stopped.get("outcome").asText()).startsWith("Outcome: ").contains("SQLSTATE 40001 (OC000)");
+        assertThat(stopped.get("outcome").asString()).startsWith("Outcome: ").contains("SQLSTATE 40001 (OC000)");
     }
 
     @Test
-    void aSplitIsShownByATransactionThatItRedirects() throws InvalidScenario, JsonProcessingException {
+    void aSplitIsShownByATransactionThatItRedirects() throws InvalidScenario, JacksonException {
         String text = """
                 dsqlsim: 1
                 duration: 1s
@@ -150,7 +150,7 @@ class LabEngineTest {
 
     /** What has happened by then stays as it was, and what comes is another story. */
     @Test
-    void aPlugIsPulledAtAnInstant() throws InvalidScenario, JsonProcessingException {
+    void aPlugIsPulledAtAnInstant() throws InvalidScenario, JacksonException {
         String text = Library.bundled("region-isolation");
         JsonNode before = step(text, "write", 0, "", false);
         int at = before.get("views").size() / 2;
@@ -161,12 +161,12 @@ class LabEngineTest {
                         "region-outage: us-east-2",
                         view.get("nanos").asDouble()))
                 .get("text")
-                .asText();
+                .asString();
         JsonNode after = step(
                 pulled,
                 "",
                 view.get("event").asDouble(),
-                before.get("transaction").asText(),
+                before.get("transaction").asString(),
                 false);
         assertThat(after.get("at").asInt()).isEqualTo(at);
         for (int i = 0; i <= at; i++) {
@@ -176,13 +176,13 @@ class LabEngineTest {
     }
 
     @Test
-    void everyPlugIsAFaultOfItsScenario() throws InvalidScenario, JsonProcessingException {
+    void everyPlugIsAFaultOfItsScenario() throws InvalidScenario, JacksonException {
         for (String name : List.of("region-isolation", "hot-key", "aurora-zone-outage", "lww-clock-skew")) {
             String text = Library.bundled(name);
             for (JsonNode plug : step(text, "write", 0, "", false).get("plugs")) {
-                text = read(LabEngine.pull(name, text, plug.get("fault").asText(), 12e9))
+                text = read(LabEngine.pull(name, text, plug.get("fault").asString(), 12e9))
                         .get("text")
-                        .asText();
+                        .asString();
             }
             assertThat(LabEngine.check(name, text, text)).as(text).contains("\"ok\":true");
             assertThat(text).contains("id: unplugged-3");
@@ -190,13 +190,13 @@ class LabEngineTest {
         for (String faults : List.of("", "faults: []\n", "faults: [{id: a, at: 2s, pause: {role: journal}}]\n")) {
             String text = read(LabEngine.pull("a.yaml", TEXT + faults, "zone-outage: us-east-1a", 3e9))
                     .get("text")
-                    .asText();
+                    .asString();
             assertThat(LabEngine.check("a.yaml", text, text)).as(text).contains("\"ok\":true");
         }
     }
 
     @Test
-    void aFaultIsAddedOnceToEveryFormOfAFile() throws InvalidScenario, JsonProcessingException {
+    void aFaultIsAddedOnceToEveryFormOfAFile() throws InvalidScenario, JacksonException {
         String json = """
                 {"dsqlsim": 1, "duration": "10s", "faults": [{"at": "2s", "pause": {"role": "journal"}}],
                  "workload": [{"arrivals": "5/s", "transactions": {"writes": 1}}]}""";
@@ -204,7 +204,7 @@ class LabEngineTest {
         for (String text : List.of(json, nextLine)) {
             String added = read(LabEngine.pull("a", text, "zone-outage: us-east-1a", 3e9))
                     .get("text")
-                    .asText();
+                    .asString();
             assertThat(ScenarioReader.read("a", added, List.of()).faults()).hasSize(2);
             assertThat(added.split("#", -1)).hasSameSizeAs(text.split("#", -1));
             assertThat(LabEngine.pull("a", added, "zone-outage: us-east-1a", 3e9))
@@ -213,24 +213,24 @@ class LabEngineTest {
     }
 
     @Test
-    void aSettingEditsOnlyItsOwnLinesAndCanBeRestored() throws JsonProcessingException {
+    void aSettingEditsOnlyItsOwnLinesAndCanBeRestored() throws JacksonException {
         String original =
                 TEXT + "\nsettings:\n    # measured\n    membership.detect:   4s\n    journal.persist:  2ms\n";
         String text = set(original, "membership.detect", "2s", original);
         assertThat(text).isEqualTo(original.replace("  4s", "2s"));
         JsonNode checked = read(LabEngine.check("a.yaml", text, original));
-        assertThat(checked.at("/values/membership.detect").asText()).isEqualTo("2s");
+        assertThat(checked.at("/values/membership.detect").asString()).isEqualTo("2s");
         assertThat(checked.get("changed").toString()).isEqualTo("[\"membership.detect\"]");
         assertThat(set(text, "membership.detect", "", original)).contains("membership.detect: 4s");
 
         String standard = read(LabEngine.check("a.yaml", TEXT, TEXT))
                 .at("/values/journal.persist")
-                .asText();
+                .asString();
         assertThat(set(set(TEXT, "journal.persist", "9ms", TEXT), "journal.persist", standard, TEXT))
                 .isEqualTo(TEXT);
         assertThat(read(LabEngine.set("a.yaml", TEXT, "membership.detect", "soon", TEXT))
                         .get("problem")
-                        .asText())
+                        .asString())
                 .contains("'soon'");
     }
 
@@ -241,7 +241,7 @@ class LabEngineTest {
     }
 
     @Test
-    void aSettingLeavesTheRestOfABundledScenarioAsItIs() throws JsonProcessingException {
+    void aSettingLeavesTheRestOfABundledScenarioAsItIs() throws JacksonException {
         for (String name : Campaign.SCENARIO_SAMPLE) {
             String text = Library.bundled(name);
             String edited = set(text, "network.zone", "777us", text);
@@ -253,36 +253,36 @@ class LabEngineTest {
         }
     }
 
-    private static String set(String text, String id, String value, String original) throws JsonProcessingException {
+    private static String set(String text, String id, String value, String original) throws JacksonException {
         return read(LabEngine.set("a.yaml", text, id, value, original))
                 .get("text")
-                .asText();
+                .asString();
     }
 
-    private static String overridden(String text, List<String> overrides) throws JsonProcessingException {
-        return read(LabEngine.override("a.yaml", text, overrides)).get("text").asText();
+    private static String overridden(String text, List<String> overrides) throws JacksonException {
+        return read(LabEngine.override("a.yaml", text, overrides)).get("text").asString();
     }
 
     private static JsonNode step(String text, String breakpoint, double event, String transaction, boolean every)
-            throws InvalidScenario, JsonProcessingException {
+            throws InvalidScenario, JacksonException {
         return read(LabEngine.step("a.yaml", text, breakpoint, event, transaction, every, share -> {}));
     }
 
     @Test
-    void designsStandSideBySide() throws InvalidScenario, InterruptedException, JsonProcessingException {
+    void designsStandSideBySide() throws InvalidScenario, InterruptedException, JacksonException {
         JsonNode found = read(LabEngine.compare("a.yaml", TEXT, Tasks.IN_TURN, share -> {}));
-        assertThat(found.get("designs").get(0).asText()).isEqualTo("dsql-single-region");
+        assertThat(found.get("designs").get(0).asString()).isEqualTo("dsql-single-region");
         assertThat(found.get("designs").size()).isGreaterThan(2);
         assertThat(found.get("rows"))
                 .isNotEmpty()
                 .allSatisfy(row -> assertThat(row.get("cells"))
                         .hasSize(found.get("designs").size()));
         assertThat(found.get("changes").toString()).contains("it needs 2 regions");
-        assertThat(found.get("report").asText()).startsWith("<!doctype html>");
+        assertThat(found.get("report").asString()).startsWith("<!doctype html>");
     }
 
     @Test
-    void theRecoveryOfAWriterHasARange() throws InvalidScenario, InterruptedException, JsonProcessingException {
+    void theRecoveryOfAWriterHasARange() throws InvalidScenario, InterruptedException, JacksonException {
         String text = """
                 dsqlsim: 1
                 duration: 2m
@@ -291,8 +291,8 @@ class LabEngineTest {
                 faults: [{at: 20s, crash: {role: writer}}]
                 """;
         JsonNode found = read(LabEngine.ranges("a.yaml", text, Tasks.IN_TURN, share -> {}));
-        assertThat(found.get("sure").asText()).contains("ranges from", "aurora.");
-        assertThat(found.get("report").asText()).containsPattern("With [^=]+ = .+, the RTO is \\d");
+        assertThat(found.get("sure").asString()).contains("ranges from", "aurora.");
+        assertThat(found.get("report").asString()).containsPattern("With [^=]+ = .+, the RTO is \\d");
         assertThat(found.get("recoveries"))
                 .anySatisfy(
                         each -> assertThat(each.at("/parts/detect").asDouble()).isPositive());
@@ -301,7 +301,7 @@ class LabEngineTest {
     /** That a region is gone is noticed after a time that nobody has published. */
     @Test
     @Tag("long")
-    void recoveryTimesHaveRanges() throws InvalidScenario, InterruptedException, JsonProcessingException {
+    void recoveryTimesHaveRanges() throws InvalidScenario, InterruptedException, JacksonException {
         String text = Library.bundled("region-loss");
         List<String> light = List.of(
                 "workload.virginia.arrivals=10/s",
@@ -309,14 +309,14 @@ class LabEngineTest {
                 "topology.shards=2",
                 "topology.partitions=1");
         JsonNode found = read(LabEngine.ranges("a.yaml", overridden(text, light), Tasks.IN_TURN, share -> {}));
-        assertThat(found.get("sure").asText()).contains("ranges from", "membership.detect");
+        assertThat(found.get("sure").asString()).contains("ranges from", "membership.detect");
         assertThat(found.get("recoveries"))
                 .anySatisfy(
                         each -> assertThat(each.at("/parts/detect").asDouble()).isPositive());
     }
 
     @Test
-    void aLinkHoldsWhatWasRun() throws InvalidScenario, DataFormatException, JsonProcessingException {
+    void aLinkHoldsWhatWasRun() throws InvalidScenario, DataFormatException, JacksonException {
         Library.Text bundled = Library.text("hot-key");
         Scenario known = ScenarioReader.read(bundled.path(), bundled.content(), List.of());
         assertThat(LabLink.to(LabLink.HERE, known, known.seed()))
@@ -329,21 +329,21 @@ class LabEngineTest {
         inflater.setInput(Base64.getUrlDecoder().decode(link.substring(link.indexOf('~') + 1)));
         byte[] json = new byte[1 << 20];
         JsonNode held = read(new String(json, 0, inflater.inflate(json), StandardCharsets.UTF_8));
-        assertThat(held.get("model").asText()).isEqualTo(ModelId.current());
-        assertThat(held.get("name").asText()).isEqualTo("own");
-        assertThat(held.get("text").asText()).isEqualTo(text);
+        assertThat(held.get("model").asString()).isEqualTo(ModelId.current());
+        assertThat(held.get("name").asString()).isEqualTo("own");
+        assertThat(held.get("text").asString()).isEqualTo(text);
         assertThat(held.get("overrides").toString()).isEqualTo("[\"repeat=2\",\"seed=7\"]");
     }
 
     @Test
-    void theRestIsWhereItIsAskedFor() throws JsonProcessingException {
+    void theRestIsWhereItIsAskedFor() throws JacksonException {
         assertThat(read(LabEngine.schema()).get("properties").has("workload")).isTrue();
         JsonNode regions = read(LabEngine.regions());
-        assertThat(regions.get("regions").findValuesAsText("name")).contains("us-east-1");
+        assertThat(regions.get("regions").findValuesAsString("name")).contains("us-east-1");
         assertThat(regions.get("sets").get(0).get("documented")).isNotEmpty();
     }
 
-    private static JsonNode read(String text) throws JsonProcessingException {
+    private static JsonNode read(String text) throws JacksonException {
         return new ObjectMapper().readTree(text);
     }
 }

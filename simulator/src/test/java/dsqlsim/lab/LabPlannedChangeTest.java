@@ -2,11 +2,11 @@ package dsqlsim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.parallel.Parallel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class LabPlannedChangeTest {
     private static final String MAINTENANCE = "{at: 10s, blue-green: {}}, {at: 60s, upgrade: minor}";
@@ -29,7 +29,7 @@ class LabPlannedChangeTest {
                 Parallel.on(1),
                 share -> {}));
 
-        assertThat(run.get("sure").asText())
+        assertThat(run.get("sure").asString())
                 .contains("no assumed parameter changes it")
                 .doesNotContain("from 0 s");
     }
@@ -40,7 +40,7 @@ class LabPlannedChangeTest {
         JsonNode comparison = json(
                 LabEngine.compare("a.yaml", text(MAINTENANCE).replace("150s", "80s"), Parallel.on(1), share -> {}));
 
-        assertThat(comparison.get("rows").findValuesAsText("title"))
+        assertThat(comparison.get("rows").findValuesAsString("title"))
                 .contains("RTO, fault blue-green-1", "RTO, fault upgrade-1");
         assertThat(comparison.get("untested").toString()).contains("upgrade does not apply to dsql-single-region");
     }
@@ -50,7 +50,7 @@ class LabPlannedChangeTest {
     void aRunExplainsAMistakeThatIsNotRestored() throws Exception {
         JsonNode run = json(LabEngine.run("a.yaml", text("{at: 10s, bad-write: {}}"), share -> {}));
 
-        assertThat(run.get("restores").get(0).asText()).startsWith("Recovery from bad-write-1");
+        assertThat(run.get("restores").get(0).asString()).startsWith("Recovery from bad-write-1");
     }
 
     private static JsonNode json(String text) throws Exception {

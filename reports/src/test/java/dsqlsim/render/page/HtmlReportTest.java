@@ -2,8 +2,6 @@ package dsqlsim.render.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.files.Resources;
 import dsqlsim.render.narrative.PhaseFigures;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -26,6 +24,8 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class HtmlReportTest {
     private static final Pattern SCRIPT = Pattern.compile("<script.*?</script>", Pattern.DOTALL);
@@ -91,9 +91,9 @@ class HtmlReportTest {
         String json = ChartData.json(HostileSample.result());
         assertThat(json).doesNotContain("<", ">", "&", "\u2028");
         JsonNode data = new ObjectMapper().readTree(json);
-        assertThat(data.at("/faults/0/id").textValue()).isEqualTo("cut <b>off</b>");
-        assertThat(data.at("/faults/0/what").textValue()).contains("</script><script>", "\u2028");
-        assertThat(data.at("/faults/0/label").textValue()).isEqualTo("not recovered");
+        assertThat(data.at("/faults/0/id").stringValue()).isEqualTo("cut <b>off</b>");
+        assertThat(data.at("/faults/0/what").stringValue()).contains("</script><script>", "\u2028");
+        assertThat(data.at("/faults/0/label").stringValue()).isEqualTo("not recovered");
         assertThat(data.at("/faults/0/windows/0").toString()).isEqualTo("[60.0,300.0]");
     }
 

@@ -1,6 +1,5 @@
 package dsqlsim.bench;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.pgbench.LogImport;
 import dsqlsim.pgbench.PgbenchImport.SqlFile;
@@ -21,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.ObjectMapper;
 
 /** Calls one entry point of the Java API for {@link Breadth}. Its arguments are the entry point and the size of its work. */
 final class BreadthApi {

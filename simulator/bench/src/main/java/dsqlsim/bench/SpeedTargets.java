@@ -1,7 +1,5 @@
 package dsqlsim.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.bench.MeasuredCommand.CommandCost;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +20,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Measures this build against its speed targets, side by side with a baseline build. */
 @Command(

@@ -2,8 +2,6 @@ package dsqlsim.pgbench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dsqlsim.pgbench.PgbenchImport.SqlFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -21,6 +19,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes invented sessions in each log format. Transactions begin every 10 ms, on a random one of 50 sessions that is idle. */
 public final class SampleLog {

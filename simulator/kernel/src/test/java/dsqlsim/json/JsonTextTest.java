@@ -3,18 +3,18 @@ package dsqlsim.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.math.BigDecimal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /** Our own writer writes what Jackson does: pages and files do not tell which of them was there. */
 class JsonTextTest {
     private static final ObjectMapper JACKSON = new ObjectMapper();
 
     @Test
-    void writesWhatJacksonWrites() throws JsonProcessingException {
+    void writesWhatJacksonWrites() throws JacksonException {
         JsonObject all = new JsonObject()
                 .with("numbers", JsonArray.of(1, -2L, 0.5, 1e300, new BigDecimal("12.50"), true))
                 .with("none", null)

@@ -1,15 +1,15 @@
 package dsqlsim.files;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
 
 /**
  * The parts of a file that identify its format. The work does not grow with the size of the file.
@@ -62,13 +62,13 @@ record FileExcerpt(Path path, String text) {
                 JsonToken token = json.nextToken();
                 if (token == null) {
                     return keys.toString();
-                } else if (token == JsonToken.FIELD_NAME) {
+                } else if (token == JsonToken.PROPERTY_NAME) {
                     keys.append(json.currentName()).append(' ');
                 } else if (token == JsonToken.END_ARRAY && previous == JsonToken.START_ARRAY) {
                     keys.append("[] ");
                 }
             }
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             // A truncated output keeps the keys before the damage.
         }
         return keys + "...";
@@ -79,7 +79,7 @@ record FileExcerpt(Path path, String text) {
         try (JsonParser json = parser()) {
             json.nextToken();
             for (String name : names) {
-                for (String key = json.nextFieldName(); !name.equals(key); key = json.nextFieldName()) {
+                for (String key = json.nextName(); !name.equals(key); key = json.nextName()) {
                     if (key == null) {
                         return false;
                     }
@@ -89,17 +89,18 @@ record FileExcerpt(Path path, String text) {
                 json.nextToken();
             }
             return json.currentToken() != JsonToken.VALUE_NULL;
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             return false;
         }
     }
 
-    private JsonParser parser() throws IOException {
-        return JsonFactory.builder()
-                .streamReadConstraints(StreamReadConstraints.builder()
+    private JsonParser parser() {
+        return JsonFormat.factory()
+                .streamReadConstraints(JsonFormat.READ_LIMITS
+                        .rebuild()
                         .maxDocumentLength(JSON_BYTES_MAX)
                         .build())
                 .build()
-                .createParser(path.toFile());
+                .createParser(ObjectReadContext.empty(), path.toFile());
     }
 }

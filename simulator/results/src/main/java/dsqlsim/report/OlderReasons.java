@@ -1,11 +1,11 @@
 package dsqlsim.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Recovers reasons from the words of files up to 0.12.0, which store only a sentence. No other code may decide by our own words.
@@ -86,7 +86,7 @@ public final class OlderReasons {
     }
 
     private static void restoreDoubt(ObjectNode node, String marker, String sentence) {
-        ExpectationDoubt doubt = node.has(marker) ? doubt(node.path(sentence).textValue()) : null;
+        ExpectationDoubt doubt = node.has(marker) ? doubt(node.path(sentence).stringValue(null)) : null;
         if (doubt != null && !node.has("doubt")) {
             node.put("doubt", doubt.name().toLowerCase(Locale.ROOT).replace('_', '-'));
         }
@@ -94,20 +94,20 @@ public final class OlderReasons {
 
     private static void restoreFlag(ObjectNode node, String marker, String sentence, String words, String key) {
         if (node.has(marker) && node.has(sentence) && !node.has(key)) {
-            node.put(key, node.get(sentence).asText().matches(words));
+            node.put(key, node.get(sentence).asString("").matches(words));
         }
     }
 
     private static void restoreOperator(ObjectNode design) {
         for (JsonNode each : design.get("adaptations")) {
-            if (each.asText().contains(" operator ")) {
+            if (each.asString("").contains(" operator ")) {
                 design.withArray("operator").add(each);
             }
         }
     }
 
     private static void restoreQuestions(ObjectNode fault) {
-        ExpectationDoubt doubt = doubt(fault.get("rto-unknown").textValue());
+        ExpectationDoubt doubt = doubt(fault.get("rto-unknown").stringValue(null));
         if (doubt == ExpectationDoubt.RECURRING) {
             fault.withObject("/detail/open").put("recurring", true);
         } else if (doubt == ExpectationDoubt.TOO_SHORT

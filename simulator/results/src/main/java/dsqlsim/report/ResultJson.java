@@ -1,27 +1,24 @@
 package dsqlsim.report;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamWriteFeature;
-import com.fasterxml.jackson.core.io.JsonEOFException;
-import com.fasterxml.jackson.core.io.NumberOutput;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.StdScalarSerializer;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.files.Resources;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.StdScalarSerializer;
 
 /**
  * The result file, format 1: JSON that is the same to the byte for the same result, on every machine and JDK.
@@ -30,19 +27,17 @@ import java.util.stream.Collectors;
  * the caller: metrics without samples are null.
  */
 public final class ResultJson {
-    private static final ObjectMapper MAPPER = JsonMapper.builder()
-            .enable(
-                    StreamWriteFeature
-                            .USE_FAST_DOUBLE_WRITER) // Double.toString is not the same before and after JDK 19.
+    private static final ObjectMapper MAPPER = JsonFormat.mapper()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES) // Later versions of format 1 may add keys.
             .addModule(new SimpleModule()
                     .addSerializer(Double.class, new Finite())
                     .addSerializer(double.class, new Finite()))
             .build();
-    private static final ObjectWriter WRITER = MAPPER.writer(new DefaultPrettyPrinter(
-                    Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER))
-            .withArrayIndenter(DefaultPrettyPrinter.NopIndenter.instance)
-            .withObjectIndenter(new DefaultIndenter("  ", "\n")));
+    private static final ObjectWriter WRITER = MAPPER.writer()
+            .with(new DefaultPrettyPrinter(
+                            Separators.createDefaultInstance().withObjectNameValueSpacing(Separators.Spacing.AFTER))
+                    .withArrayIndenter(DefaultPrettyPrinter.NopIndenter.instance())
+                    .withObjectIndenter(new DefaultIndenter("  ", "\n")));
 
     /** The kinds of file that have a schema. */
     public static final List<String> FORMATS = List.of(
@@ -69,7 +64,7 @@ public final class ResultJson {
     public static String text(Object content) {
         try {
             return WRITER.writeValueAsString(content) + "\n";
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalArgumentException("cannot write the result: " + e.getOriginalMessage(), e);
         }
     }
@@ -81,7 +76,11 @@ public final class ResultJson {
 
     /** Reads what {@link #line} wrote. */
     public static <T> T readLine(String line, Class<T> type) throws IOException {
-        return MAPPER.treeToValue(OlderReasons.restored(MAPPER.readTree(line)), type);
+        try {
+            return MAPPER.treeToValue(OlderReasons.restored(MAPPER.readTree(line)), type);
+        } catch (JacksonException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     /** The bytes of the file. */
@@ -95,7 +94,7 @@ public final class ResultJson {
             JsonNode tree = MAPPER.readTree(text);
             requireFormat(tree.path("dsqlsim-result"));
             return MAPPER.treeToValue(OlderReasons.restored(tree), RunResult.class);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new UnreadableResultException("not a result file: " + wrong(e), e);
         }
     }
@@ -104,11 +103,11 @@ public final class ResultJson {
     public static RiskResult readRisk(String text) throws UnreadableResultException {
         try {
             JsonNode tree = MAPPER.readTree(text);
-            if (tree.path("dsqlsim-risk").asInt() != RiskResult.FORMAT) {
+            if (tree.path("dsqlsim-risk").asInt(0) != RiskResult.FORMAT) {
                 throw new UnreadableResultException("not a risk result of format " + RiskResult.FORMAT, null);
             }
             return MAPPER.treeToValue(OlderReasons.restored(tree), RiskResult.class);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new UnreadableResultException("not a risk result: " + wrong(e), e);
         }
     }
@@ -117,12 +116,12 @@ public final class ResultJson {
     public static AssessmentResult readAssessment(String text) throws UnreadableResultException {
         try {
             JsonNode tree = MAPPER.readTree(text);
-            if (tree.path("dsqlsim-assessment").asInt() != AssessmentResult.FORMAT
+            if (tree.path("dsqlsim-assessment").asInt(0) != AssessmentResult.FORMAT
                     || tree.path("architectures").isEmpty()) {
                 throw new UnreadableResultException("not an assessment of format " + AssessmentResult.FORMAT, null);
             }
             return MAPPER.treeToValue(OlderReasons.restored(tree), AssessmentResult.class);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new UnreadableResultException("not an assessment: " + wrong(e), e);
         }
     }
@@ -136,26 +135,27 @@ public final class ResultJson {
                 throw new UnreadableResultException("not a search result of format " + SearchResult.FORMAT, null);
             }
             return MAPPER.treeToValue(OlderReasons.restored(tree), SearchResult.class);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new UnreadableResultException("not a search result: " + wrong(e), e);
         }
     }
 
-    private static String wrong(JsonProcessingException e) {
-        if (e instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()) {
-            String path = mapping.getPath().stream()
-                    .map(each -> each.getFieldName() == null ? "[" + each.getIndex() + "]" : "." + each.getFieldName())
+    private static String wrong(JacksonException e) {
+        if (!e.getPath().isEmpty()) {
+            String path = e.getPath().stream()
+                    .map(each ->
+                            each.getPropertyName() == null ? "[" + each.getIndex() + "]" : "." + each.getPropertyName())
                     .collect(Collectors.joining());
             return "'" + path.substring(1) + "' is missing or has an invalid value";
         }
         String where =
                 e.getLocation() == null ? "" : " in line " + e.getLocation().getLineNr();
-        return (e instanceof JsonEOFException ? "the file is truncated" : "invalid JSON") + where;
+        return (e instanceof UnexpectedEndOfInputException ? "the file is truncated" : "invalid JSON") + where;
     }
 
     /** A number as in the file. */
     public static String number(double value) {
-        return NumberOutput.toString(value + 0.0, true);
+        return Double.toString(value + 0.0);
     }
 
     /** The published JSON Schema of the file. */
@@ -182,14 +182,12 @@ public final class ResultJson {
 
     /** Writes doubles; refuses those that JSON cannot say. */
     private static final class Finite extends StdScalarSerializer<Double> {
-        private static final long serialVersionUID = 1;
-
         Finite() {
             super(Double.class);
         }
 
         @Override
-        public void serialize(Double value, JsonGenerator generator, SerializerProvider provider) throws IOException {
+        public void serialize(Double value, JsonGenerator generator, SerializationContext provider) {
             if (!Double.isFinite(value)) {
                 provider.reportMappingProblem(
                         "%s is not a valid number in a result; a metric without samples is null", value);

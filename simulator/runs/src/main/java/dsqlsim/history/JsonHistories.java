@@ -1,15 +1,6 @@
 package dsqlsim.history;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.history.History.MalformedHistoryException;
 import dsqlsim.history.History.Txn;
 import dsqlsim.text.Keywords;
@@ -26,12 +17,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads the project's JSON format: a history, a list of them, {@code {"histories": [...]}}, or several of these one after another.
  * The text is streamed, so only one transaction at a time is held as a JSON tree.
  */
 final class JsonHistories {
+    static final JsonMapper JSON = JsonFormat.mapper()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS, JsonReadFeature.ALLOW_TRAILING_COMMA)
+            .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .build();
+
     private static final List<String> KEYS = List.of("histories", "name", "init", "txns");
     private static final int WARNINGS_MAX = 20;
 
@@ -46,29 +55,26 @@ final class JsonHistories {
     }
 
     static List<History> read(Reader text, Consumer<String> warnings) throws IOException, MalformedHistoryException {
-        JsonMapper mapper = JsonMapper.builder()
-                .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS, JsonReadFeature.ALLOW_TRAILING_COMMA)
-                .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
-                .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                .build();
-        JsonParser json = mapper.createParser(text);
+        JsonParser json = JSON.createParser(text);
         try (json) {
             return new JsonHistories(json, warnings).all();
+        } catch (JacksonIOException e) {
+            throw e.getCause();
         } catch (StreamConstraintsException e) {
             throw new MalformedHistoryException(
                     position(json.currentTokenLocation()),
                     e.getOriginalMessage().replaceFirst(", from `.*`", ""));
-        } catch (JsonProcessingException e) {
-            String problem =
-                    e.getOriginalMessage().replaceFirst("(?s) \\((start marker|for \\w+ starting).*|: enable .*", "");
+        } catch (JacksonException e) {
+            String problem = e.getOriginalMessage()
+                    .replaceFirst("(?s) \\((start marker|for \\w+ starting).*|: enable .*", "")
+                    .replaceFirst("(?s)^Duplicate Object property \"(.*)\"", "Duplicate field '$1'");
             throw new MalformedHistoryException(position(e.getLocation()), "not JSON: " + problem);
         } catch (NumberFormatException e) {
             throw new MalformedHistoryException("1:1", "not JSON: " + e.getMessage());
         }
     }
 
-    private List<History> all() throws IOException, MalformedHistoryException {
+    private List<History> all() throws MalformedHistoryException {
         boolean listed = false;
         while (json.nextToken() != null) {
             listed |= json.currentToken() == JsonToken.START_ARRAY ? list() : object(true);
@@ -84,7 +90,7 @@ final class JsonHistories {
         return named;
     }
 
-    private boolean list() throws IOException, MalformedHistoryException {
+    private boolean list() throws MalformedHistoryException {
         require(JsonToken.START_ARRAY, "a list of histories");
         while (json.nextToken() != JsonToken.END_ARRAY) {
             object(false);
@@ -93,7 +99,7 @@ final class JsonHistories {
     }
 
     /** Reads a history or, at the top level, an object that holds a list of them. Returns true for the latter. */
-    private boolean object(boolean top) throws IOException, MalformedHistoryException {
+    private boolean object(boolean top) throws MalformedHistoryException {
         require(JsonToken.START_OBJECT, "a history with 'txns', a list");
         String start = here();
         HistoryValues values = new HistoryValues();
@@ -116,7 +122,7 @@ final class JsonHistories {
             } else if (key.equals("init")) {
                 init(init, values);
             } else if (key.equals("name")) {
-                name = json.currentToken() == JsonToken.VALUE_NULL ? null : UserText.printable(tree().asText());
+                name = json.currentToken() == JsonToken.VALUE_NULL ? null : UserText.printable(tree().asString(""));
             } else {
                 unknown = unknown.isEmpty() ? "; found the unknown key " + UserText.quoted(key) : unknown;
                 skip(where, key);
@@ -137,7 +143,7 @@ final class JsonHistories {
     }
 
     /** Other tools annotate histories, so an unknown key is an error only if it looks like a misspelled known one. */
-    private void skip(String where, String key) throws IOException, MalformedHistoryException {
+    private void skip(String where, String key) throws MalformedHistoryException {
         boolean structure = json.currentToken().isStructStart();
         String meant = Keywords.fold(key).startsWith("init") ? "; did you mean 'init'?" : Suggestion.of(key, KEYS);
         if (structure && !meant.isEmpty()) {
@@ -154,7 +160,7 @@ final class JsonHistories {
         }
     }
 
-    private void init(Map<String, String> init, HistoryValues values) throws IOException, MalformedHistoryException {
+    private void init(Map<String, String> init, HistoryValues values) throws MalformedHistoryException {
         if (json.currentToken() == JsonToken.VALUE_NULL) {
             return;
         }
@@ -173,7 +179,7 @@ final class JsonHistories {
         }
     }
 
-    private List<Txn> transactions(HistoryValues values) throws IOException, MalformedHistoryException {
+    private List<Txn> transactions(HistoryValues values) throws MalformedHistoryException {
         require(JsonToken.START_ARRAY, "a history with 'txns', a list");
         List<Txn> txns = new ArrayList<>();
         while (json.nextToken() != JsonToken.END_ARRAY) {
@@ -186,7 +192,7 @@ final class JsonHistories {
         return txns;
     }
 
-    private JsonNode tree() throws IOException {
+    private JsonNode tree() {
         return json.readValueAsTree();
     }
 
@@ -200,7 +206,7 @@ final class JsonHistories {
         return position(json.currentTokenLocation());
     }
 
-    private static String position(JsonLocation location) {
+    private static String position(TokenStreamLocation location) {
         return location == null ? "1:1" : location.getLineNr() + ":" + location.getColumnNr();
     }
 }

@@ -1,7 +1,6 @@
 package dsqlsim.history;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.history.History.MalformedHistoryException;
 import dsqlsim.history.History.Op;
 import dsqlsim.history.History.Txn;
@@ -17,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Reads one transaction of a JSON history. */
 final class JsonTransaction {
@@ -57,18 +58,18 @@ final class JsonTransaction {
         }
         if (value.isDouble() && !Double.isFinite(value.doubleValue())) {
             throw new MalformedHistoryException(
-                    where.get(), "expected a finite number, or null for no value, not " + value.asText());
+                    where.get(), "expected a finite number, or null for no value, not " + value.asString(""));
         }
-        if (value.isContainerNode()) {
-            return value.toString();
+        if (value.isContainer()) {
+            return written(value);
         }
-        return value.isFloatingPointNumber() ? HistoryValues.canonical(value.asText()) : value.asText();
+        return value.isFloatingPointNumber() ? HistoryValues.canonical(value.asString("")) : value.asString("");
     }
 
     Txn read(String usualId) throws MalformedHistoryException {
         sortKeys();
         List<Op> ops = operations();
-        String id = field("id").asText(usualId);
+        String id = JsonFormat.text(field("id"), usualId);
         String session = value(either("session", "process"), () -> where + ".session");
         double start = time(either("start", "invoke"), "start");
         double commit = time(either("commit", "complete"), "commit");
@@ -105,7 +106,7 @@ final class JsonTransaction {
         }
         for (String key : ignored) {
             JsonNode value = node.get(key);
-            Optional<String> meant = status(value.asText()).isPresent()
+            Optional<String> meant = status(value.asString("")).isPresent()
                     ? Optional.of("status")
                     : value.path(0).isArray() ? Optional.of("ops") : Suggestion.nearest(key, KEYS.subList(1, 8));
             if (meant.isPresent() && !fields.containsKey(meant.get())) {
@@ -128,10 +129,10 @@ final class JsonTransaction {
         if (value.isMissingNode() || value.isNull()) {
             return Double.NaN;
         }
-        if (value.isNumber() && Double.isFinite(value.asDouble())) {
+        if (value.isNumber() && Double.isFinite(value.asDouble(Double.NaN))) {
             return value.asDouble();
         }
-        String text = value.asText().strip();
+        String text = value.asString("").strip();
         if (text.matches("-?[0-9]{1,30}(\\.[0-9]+)?")) {
             return Double.parseDouble(text);
         }
@@ -146,7 +147,7 @@ final class JsonTransaction {
     }
 
     private TransactionStatus status() throws MalformedHistoryException {
-        String word = field("status").asText("committed");
+        String word = JsonFormat.text(field("status"), "committed");
         return status(word)
                 .orElseThrow(() -> new MalformedHistoryException(
                         where + ".status", "expected committed, aborted or unknown, not " + UserText.quoted(word)));
@@ -178,7 +179,7 @@ final class JsonTransaction {
             throw new MalformedHistoryException(
                     at.get(), "expected an operation such as [\"w\", \"x\", 1], not " + shown(op));
         }
-        Op.OperationKind kind = switch (Keywords.fold(op.get(0).asText())) {
+        Op.OperationKind kind = switch (Keywords.fold(op.get(0).asString(""))) {
             case "r", "read" -> Op.OperationKind.READ;
             case "w", "write" -> Op.OperationKind.WRITE;
             case "a", "append" -> Op.OperationKind.APPEND;
@@ -208,7 +209,12 @@ final class JsonTransaction {
         return text;
     }
 
+    /** {@code JsonNode.toString} fails at a nesting depth that the reader accepts. */
+    private static String written(JsonNode value) {
+        return JsonHistories.JSON.writeValueAsString(value);
+    }
+
     private static String shown(JsonNode value) {
-        return UserText.quoted(value.isContainerNode() ? value.toString() : value.asText());
+        return UserText.quoted(value.isContainer() ? written(value) : JsonFormat.text(value));
     }
 }

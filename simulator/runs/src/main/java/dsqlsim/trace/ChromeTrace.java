@@ -1,7 +1,6 @@
 package dsqlsim.trace;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.trace.TracedAttempt.TracedMessage;
 import dsqlsim.txn.Attempt;
 import dsqlsim.world.Node;
@@ -11,6 +10,11 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * A recording in Chrome's trace event format, which Perfetto and chrome://tracing open: a process for each region with a track
@@ -43,16 +47,20 @@ public final class ChromeTrace {
 
     /** Writes it. */
     public static void write(Recording recording, OutputStream to) throws IOException {
-        try (JsonGenerator json = new JsonFactory().createGenerator(to)) {
-            json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
+        JsonFactory factory = JsonFormat.factory()
+                .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+                .build();
+        try (JsonGenerator json = factory.createGenerator(ObjectWriteContext.empty(), to)) {
             new ChromeTrace(recording, json).write();
+        } catch (JacksonIOException e) {
+            throw e.getCause();
         }
     }
 
-    private void write() throws IOException {
+    private void write() {
         json.writeStartObject();
-        json.writeStringField("displayTimeUnit", "ms");
-        json.writeArrayFieldStart("traceEvents");
+        json.writeStringProperty("displayTimeUnit", "ms");
+        json.writeArrayPropertyStart("traceEvents");
         tracks();
         messages();
         attempts();
@@ -65,7 +73,7 @@ public final class ChromeTrace {
 
     // ---- tracks
 
-    private void tracks() throws IOException {
+    private void tracks() {
         for (int region = 0; region < recording.world.geography().regions().size(); region++) {
             named("process_name", region + 1, 0, recording.world.geography().regionName(region));
         }
@@ -85,17 +93,17 @@ public final class ChromeTrace {
         }
     }
 
-    private void named(String what, int process, int thread, String name) throws IOException {
+    private void named(String what, int process, int thread, String name) {
         begin("M", what, process, thread);
-        json.writeObjectFieldStart("args");
-        json.writeStringField("name", name);
+        json.writeObjectPropertyStart("args");
+        json.writeStringProperty("name", name);
         json.writeEndObject();
         json.writeEndObject();
     }
 
     // ---- messages
 
-    private void messages() throws IOException {
+    private void messages() {
         List<MessageEnd> ends = new ArrayList<>();
         for (int i = 0; i < recording.hops.size(); i++) {
             TracedMessage hop = recording.hops.get(i);
@@ -114,35 +122,35 @@ public final class ChromeTrace {
         }
     }
 
-    private void slice(MessageEnd end, long nanos) throws IOException {
+    private void slice(MessageEnd end, long nanos) {
         TracedMessage hop = end.hop();
         at("X", (end.sending() ? "send " : "get ") + hop.name(), end.node(), end.at());
-        json.writeStringField("cat", "message");
-        json.writeFieldName("dur");
+        json.writeStringProperty("cat", "message");
+        json.writeName("dur");
         json.writeNumber(micros(nanos));
-        json.writeObjectFieldStart("args");
-        json.writeStringField(end.sending() ? "to" : "from", end.sending() ? hop.to.name : hop.from.name);
-        json.writeStringField("says", hop.words());
+        json.writeObjectPropertyStart("args");
+        json.writeStringProperty(end.sending() ? "to" : "from", end.sending() ? hop.to.name : hop.from.name);
+        json.writeStringProperty("says", hop.words());
         long attempt = recording.about.get(end.id() - 1);
         if (attempt != 0) {
-            json.writeStringField("attempt", Long.toHexString(attempt));
+            json.writeStringProperty("attempt", Long.toHexString(attempt));
         }
         if (hop.lost()) {
-            json.writeStringField("fate", "lost");
+            json.writeStringProperty("fate", "lost");
         } else if (hop.heldAt >= 0) {
-            json.writeStringField("fate", "held on its way");
+            json.writeStringProperty("fate", "held on its way");
         }
         json.writeEndObject();
         json.writeEndObject();
     }
 
-    private void flow(MessageEnd end) throws IOException {
+    private void flow(MessageEnd end) {
         if (end.hop().arrived()) {
             at(end.sending() ? "s" : "f", end.hop().name(), end.node(), end.at());
-            json.writeStringField("cat", "message");
-            json.writeNumberField("id", end.id());
+            json.writeStringProperty("cat", "message");
+            json.writeNumberProperty("id", end.id());
             if (!end.sending()) {
-                json.writeStringField("bp", "e");
+                json.writeStringProperty("bp", "e");
             }
             json.writeEndObject();
         }
@@ -150,7 +158,7 @@ public final class ChromeTrace {
 
     // ---- the rest
 
-    private void attempts() throws IOException {
+    private void attempts() {
         for (Attempt each : recording.attempts) {
             span(each, "b", each.plan.readOnly() ? "read" : "write", each.startedAt);
             if (each.commitSentAt >= 0) {
@@ -161,71 +169,71 @@ public final class ChromeTrace {
         }
     }
 
-    private void span(Attempt attempt, String phase, String name, long at) throws IOException {
+    private void span(Attempt attempt, String phase, String name, long at) {
         begin(phase, name, WORKLOADS + attempt.plan.workload, 1);
         time(at);
-        json.writeStringField("cat", "attempt");
-        json.writeStringField("id", Long.toHexString(attempt.id));
-        json.writeObjectFieldStart("args");
-        json.writeStringField("outcome", attempt.outcome.label());
-        json.writeNumberField("try", attempt.number);
-        json.writeStringField("from", recording.world.geography().regionName(attempt.region));
+        json.writeStringProperty("cat", "attempt");
+        json.writeStringProperty("id", Long.toHexString(attempt.id));
+        json.writeObjectPropertyStart("args");
+        json.writeStringProperty("outcome", attempt.outcome.label());
+        json.writeNumberProperty("try", attempt.number);
+        json.writeStringProperty("from", recording.world.geography().regionName(attempt.region));
         json.writeEndObject();
         json.writeEndObject();
     }
 
-    private void faults() throws IOException {
+    private void faults() {
         for (Recording.FaultPeriod each : recording.allFaults()) {
             long from = Math.max(each.from(), recording.start());
             long until = each.until() < 0 ? recording.end() : Math.min(each.until(), recording.end());
             begin("X", recording.labels.faults().get(each.fault()), FAULTS, each.fault() + 1);
             time(from);
-            json.writeStringField("cat", "fault");
-            json.writeFieldName("dur");
+            json.writeStringProperty("cat", "fault");
+            json.writeName("dur");
             json.writeNumber(micros(Math.max(0, until - from)));
             json.writeEndObject();
         }
     }
 
-    private void happenings() throws IOException {
+    private void happenings() {
         for (Recording.NodeEvent each : recording.happenings) {
             if (each.node() >= 0) {
                 at("i", each.what(), recording.world.node(each.node()), each.at());
-                json.writeStringField("s", "t");
+                json.writeStringProperty("s", "t");
             } else {
                 begin("i", each.what(), FAULTS, 0);
                 time(each.at());
-                json.writeStringField("s", "g");
+                json.writeStringProperty("s", "g");
             }
-            json.writeStringField("cat", "event");
-            json.writeObjectFieldStart("args");
+            json.writeStringProperty("cat", "event");
+            json.writeObjectPropertyStart("args");
             if (each.shard() >= 0) {
-                json.writeNumberField("shard", each.shard());
+                json.writeNumberProperty("shard", each.shard());
             }
             if (each.epoch() >= 0) {
-                json.writeNumberField("epoch", each.epoch());
+                json.writeNumberProperty("epoch", each.epoch());
             }
             json.writeEndObject();
             json.writeEndObject();
         }
     }
 
-    private void at(String phase, String name, Node node, long at) throws IOException {
+    private void at(String phase, String name, Node node, long at) {
         begin(phase, name, node.region + 1, node.id + 1);
         time(at);
     }
 
-    private void begin(String phase, String name, int process, int thread) throws IOException {
+    private void begin(String phase, String name, int process, int thread) {
         json.writeRaw('\n');
         json.writeStartObject();
-        json.writeStringField("ph", phase);
-        json.writeStringField("name", name);
-        json.writeNumberField("pid", process);
-        json.writeNumberField("tid", thread);
+        json.writeStringProperty("ph", phase);
+        json.writeStringProperty("name", name);
+        json.writeNumberProperty("pid", process);
+        json.writeNumberProperty("tid", thread);
     }
 
-    private void time(long nanos) throws IOException {
-        json.writeFieldName("ts");
+    private void time(long nanos) {
+        json.writeName("ts");
         json.writeNumber(micros(nanos));
     }
 

@@ -8,6 +8,10 @@ import dsqlsim.history.History.Op;
 import dsqlsim.history.History.Txn;
 import dsqlsim.history.HistoryChecker.Judgement;
 import dsqlsim.history.HistoryChecker.Judgement.HistoryVerdict;
+import java.io.FilterReader;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +39,38 @@ class HistoryInputTest {
             "x", 2]     | "x", "n/a"]  | 3:2: txns[1].ops[1]: expected a number like the other values, or null for no value, not 'n/a'
             "x", 2]     | "x", NaN]    | 3:2: txns[1].ops[1]: expected a finite number, or null for no value, not NaN
             "x", 2]     | "x"]         | 3:2: txns[1].ops[1]: expected a single value to write
+            "committed" | []           | 3:2: txns[1].status: expected committed, aborted or unknown, not ''
+            "w"         | null         | 2:2: txns[0].ops[1]: expected r, w or a, not 'null'
+            "start": 2  | "start": 1e400 | 3:2: txns[1].start: expected a number, a timestamp with its time zone, or null
             "start": 2  | "start": "?" | 3:2: txns[1].start: expected a number, a timestamp with its time zone, or null, not '?'
             """)
     void aMistakeThatCouldChangeTheVerdictIsRefused(String right, String wrong, String message) {
         assertThatThrownBy(() -> Histories.read("h.json", LOST_UPDATE.replace(right, wrong)))
                 .isInstanceOf(MalformedHistoryException.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void aDeeplyNestedKeyIsRead() throws MalformedHistoryException {
+        String key = "[".repeat(600) + "]".repeat(600);
+        assertThat(verdicts(LOST_UPDATE.replace("[\"w\", \"x\"", "[\"w\", " + key)))
+                .hasSize(1);
+    }
+
+    @Test
+    void aReadErrorIsNotASyntaxError() {
+        IOException failure = new IOException("Input/output error");
+        Reader failing = new FilterReader(new StringReader(LOST_UPDATE + " ".repeat(1 << 20))) {
+            @Override
+            public int read(char[] target, int from, int length) throws IOException {
+                int count = super.read(target, from, length);
+                if (count < 0) {
+                    throw failure;
+                }
+                return count;
+            }
+        };
+        assertThatThrownBy(() -> JsonHistories.read(failing, warning -> {})).isSameAs(failure);
     }
 
     @Test

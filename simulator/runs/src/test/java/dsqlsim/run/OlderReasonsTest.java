@@ -2,9 +2,6 @@ package dsqlsim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dsqlsim.report.ExpectationDoubt;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.ResultJson;
@@ -16,6 +13,9 @@ import dsqlsim.scenario.parse.ScenarioReader;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A file without typed reasons, as releases up to 0.12.0 wrote it, gives the same result as one that has them. */
 @Tag("slow")

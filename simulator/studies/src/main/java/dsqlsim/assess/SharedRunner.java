@@ -1,13 +1,11 @@
 package dsqlsim.assess;
 
-import com.fasterxml.jackson.core.StreamWriteFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hashing;
 import dsqlsim.assess.matrix.AssessmentRequest;
 import dsqlsim.assess.matrix.CellMeasurement;
 import dsqlsim.assess.matrix.CellRun;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.parallel.RunPermits;
 import dsqlsim.parallel.Workers;
 import dsqlsim.study.StudyStore;
@@ -16,12 +14,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /** Makes the measurements of an assessment on a limited number of threads or on workers, and keeps them in a store. */
 public final class SharedRunner implements Function<CellRun, CellMeasurement> {
-    private static final ObjectMapper JSON = JsonMapper.builder()
-            .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
-            .build();
+    private static final ObjectMapper JSON = JsonFormat.mapper().build();
 
     private final Workers workers;
     private final StudyStore store;
@@ -34,11 +32,7 @@ public final class SharedRunner implements Function<CellRun, CellMeasurement> {
     private record RemoteCellRun(CellRun run) implements Workers.RemoteTask<byte[]> {
         @Override
         public byte[] answer() {
-            try {
-                return JSON.writeValueAsBytes(new StoredMeasurement(hash(run).toString(), run.simulate()));
-            } catch (IOException e) {
-                throw new IllegalStateException("cannot serialize a measurement", e);
-            }
+            return JSON.writeValueAsBytes(new StoredMeasurement(hash(run).toString(), run.simulate()));
         }
     }
 
@@ -86,6 +80,8 @@ public final class SharedRunner implements Function<CellRun, CellMeasurement> {
             return JSON.readValue(answer, StoredMeasurement.class).measurement;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } catch (JacksonException e) {
+            throw new UncheckedIOException(new IOException(e.getMessage(), e));
         }
     }
 
@@ -93,7 +89,7 @@ public final class SharedRunner implements Function<CellRun, CellMeasurement> {
     private static StoredMeasurement parsed(byte[] batch) {
         try {
             return JSON.readValue(batch, StoredMeasurement.class);
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             return null;
         }
     }

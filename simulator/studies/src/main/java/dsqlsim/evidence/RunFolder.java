@@ -1,13 +1,10 @@
 package dsqlsim.evidence;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.collect.ImmutableMap;
 import dsqlsim.files.AtomicFile;
 import dsqlsim.files.FileOutput;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.files.OutputFormat;
-import java.io.CharConversionException;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,6 +19,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A folder of finished runs. A plan file says which work it holds, and the same command resumes that work. Several processes may share the
@@ -31,7 +30,7 @@ import java.util.stream.Stream;
  * @param runsFolder the name of the folder with one file for each run or batch
  */
 public record RunFolder(Path path, String planFile, String runsFolder) {
-    private static final ObjectMapper JSON = JsonMapper.builder().build();
+    private static final ObjectMapper JSON = JsonFormat.mapper().build();
 
     /** The plans of all commands, by file name. */
     private static final Map<String, OutputFormat> PLANS = ImmutableMap.of(
@@ -54,7 +53,7 @@ public record RunFolder(Path path, String planFile, String runsFolder) {
             return Files.exists(path.resolve(file))
                     ? Optional.ofNullable(JSON.readValue(Files.readAllBytes(path.resolve(file)), type))
                     : Optional.empty();
-        } catch (JsonProcessingException | CharConversionException e) {
+        } catch (JacksonException e) {
             return Optional.empty();
         }
     }

@@ -1,11 +1,11 @@
 package dsqlsim.explore;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dsqlsim.evidence.RunFolder;
 import dsqlsim.explore.Totals.Finding;
 import dsqlsim.explore.check.Coverage;
 import dsqlsim.explore.generator.Request;
 import dsqlsim.files.FileOutput.UnwritableOutputException;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.run.ModelOrigin;
 import dsqlsim.run.conclude.ModelId;
 import dsqlsim.run.conclude.ProgramVersion;
@@ -18,10 +18,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The plan of an exploration's {@link RunFolder}. It also holds the sums over the finished runs, so that the same command resumes. */
 public final class StateFile {
-    private static final JsonMapper MAPPER = JsonMapper.builder().build();
+    private static final JsonMapper MAPPER = JsonFormat.mapper().build();
 
     /** The inputs in {@code identity}. Only the searches of 0.4.0 name their version and model there. */
     private static final Pattern INPUTS = Pattern.compile(

@@ -1,9 +1,7 @@
 package dsqlsim.validate;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import dsqlsim.files.JsonFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,6 +10,8 @@ import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.PropertyNamingStrategies;
 
 /**
  * One result from theory or from a publication, and how the simulator is asked for it: by runs of a scenario, whose numbers are read from
@@ -42,7 +42,7 @@ public record Case(
     /** All cases that the simulator is held to, in the order of the report. */
     public static List<Case> all() {
         try (InputStream resource = Case.class.getResourceAsStream(RESOURCE)) {
-            return JsonMapper.builder()
+            return JsonFormat.mapper()
                     .propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE)
                     .build()
                     .readValue(resource, new TypeReference<>() {});

@@ -1,6 +1,5 @@
 package dsqlsim.validate;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dsqlsim.render.drawing.Plot;
 import dsqlsim.render.study.ValidationReport.Curve;
 import dsqlsim.validate.Case.CaseOutcome;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
 
 /** The pictures by which a sceptic sees at a glance whether the model agrees. A picture whose cases were not run is left out. */
 final class Curves {

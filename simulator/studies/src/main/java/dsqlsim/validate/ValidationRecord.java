@@ -1,10 +1,7 @@
 package dsqlsim.validate;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.base.Splitter;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.render.study.ValidationReport.ValidationRow;
 import dsqlsim.validate.Case.Measure;
 import java.io.IOException;
@@ -19,10 +16,15 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The findings of several campaigns: of each number and seed the latest, where full size counts for more than small. */
 public final class ValidationRecord {
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final JsonMapper JSON = JsonFormat.mapper().build();
 
     /** Maps the titles and labels that earlier releases wrote to the current ones. */
     private static final Map<String, String> FORMER_LABELS = formerLabels();
@@ -48,20 +50,18 @@ public final class ValidationRecord {
 
     /** Adds the rows of a text that {@link #text} produced. */
     public void addJson(String text) throws IOException {
-        addAll(JSON.readValue(text, new TypeReference<List<ValidationRow>>() {}));
+        try {
+            addAll(JSON.readValue(text, new TypeReference<List<ValidationRow>>() {}));
+        } catch (JacksonException e) {
+            TokenStreamLocation at = e.getLocation();
+            String where = at == null ? "" : "line " + at.getLineNr() + ", column " + at.getColumnNr() + ": ";
+            throw new IOException(where + e.getOriginalMessage(), e);
+        }
     }
 
     /** The same as a file, a row in each line. */
     public String text() {
-        return rows().stream().map(ValidationRecord::line).collect(Collectors.joining(",\n", "[\n", "\n]\n"));
-    }
-
-    private static String line(ValidationRow row) {
-        try {
-            return JSON.writeValueAsString(row);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a row that cannot be written", e);
-        }
+        return rows().stream().map(JSON::writeValueAsString).collect(Collectors.joining(",\n", "[\n", "\n]\n"));
     }
 
     public void addAll(List<ValidationRow> rows) {
@@ -148,7 +148,7 @@ public final class ValidationRecord {
 
         private static JsonNode inList(JsonNode list, String name) {
             for (JsonNode each : list) {
-                if (name.equals(each.path("name").asText(each.path("check").asText()))) {
+                if (name.equals(each.path("name").asString(each.path("check").asString("")))) {
                     return each;
                 }
             }

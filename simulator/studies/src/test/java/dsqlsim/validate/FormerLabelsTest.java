@@ -1,12 +1,21 @@
 package dsqlsim.validate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dsqlsim.render.study.ValidationReport.ValidationRow;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FormerLabelsTest {
+    @Test
+    void aDamagedFileIsRefusedWithItsPosition() {
+        assertThatIOException()
+                .isThrownBy(() -> new ValidationRecord(List.of()).addJson("[\n{\"seed\": []}]"))
+                .withMessageStartingWith("line 2, column 10: ");
+    }
+
     @Test
     void aRowThatAnEarlierReleaseWroteIsMergedUnderItsCurrentLabels() throws IOException {
         ValidationRecord record = new ValidationRecord(Case.all());

@@ -2,8 +2,6 @@ package dsqlsim.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dsqlsim.cli.Driller.FaultCommand;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.RunResult;
@@ -21,6 +19,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A drill of {@code serve}, which applies Aurora DSQL's rules to the drill's SQL and measures the same outage from the server's side. */
 @Tag("external")

@@ -1,8 +1,6 @@
 package dsqlsim.serve;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.json.JsonObject;
 import dsqlsim.run.conclude.ProgramVersion;
 import dsqlsim.serve.postgres.ScratchDatabase;
@@ -16,6 +14,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The file that lists the archives of a {@link DataFolder}. An archive is named by its SHA-256 digest.
@@ -62,14 +63,18 @@ record DataManifest(
     static DataManifest read(Path file) throws IOException {
         JsonNode json;
         try {
-            json = Files.size(file) > BYTES_MAX ? null : new ObjectMapper().readTree(file.toFile());
+            json = Files.size(file) > BYTES_MAX
+                    ? null
+                    : JsonFormat.mapper().build().readTree(file.toFile());
+        } catch (JacksonIOException e) {
+            throw e.getCause();
         } catch (JacksonException e) {
             throw new DataFolder.Unusable("is damaged: " + FILE + " is not valid JSON");
         }
-        if (json == null || !json.path("format").asText().matches(FORMAT_NAME + "[1-9][0-9]{0,8}")) {
+        if (json == null || !json.path("format").asString("").matches(FORMAT_NAME + "[1-9][0-9]{0,8}")) {
             throw invalid("format");
         }
-        String format = json.get("format").asText();
+        String format = json.get("format").asString("");
         int number = Integer.parseInt(format.substring(FORMAT_NAME.length()));
         if (number > FORMAT_VERSION) {
             throw new DataFolder.Unusable("has the format " + format + ", and this version reads only up to "
@@ -85,19 +90,19 @@ record DataManifest(
         boolean unfinished = json.path("initial").isNull() && clusters.isEmpty();
         return new DataManifest(
                 number,
-                json.path("version").asText(),
+                json.path("version").asString(""),
                 digest(json.path("engine"), "engine"),
                 json.hasNonNull("scripts") ? digest(json.get("scripts"), "scripts") : null,
-                json.path("alias").textValue(),
+                json.path("alias").stringValue(null),
                 unfinished ? null : digest(json.path("initial"), "initial"),
                 clusters);
     }
 
     private static String digest(JsonNode value, String key) throws IOException {
-        if (!value.asText().matches("[0-9a-f]{64}")) {
+        if (!value.asString("").matches("[0-9a-f]{64}")) {
             throw invalid(key);
         }
-        return value.asText();
+        return value.asString("");
     }
 
     private static IOException invalid(String key) {

@@ -2,8 +2,6 @@ package dsqlsim.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** {@code dsqlsim serve -- COMMAND}, {@code --ready-file} and {@code --health}. */
 @Tag("slow")
@@ -204,7 +204,7 @@ class ClientCommandTest {
                         .isTrue();
                 Thread.sleep(20);
             }
-            String url = json(ready).get("url").asText();
+            String url = json(ready).get("url").asString();
             String port = String.valueOf(URI.create(url).getPort());
             while (run("--health", "--port", port) != 0) { // A check gives up after three seconds.
                 assertThat(serve.isAlive()).isTrue();

@@ -3,7 +3,6 @@ package dsqlsim.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.ObjectArrays;
 import dsqlsim.serve.postgres.RunDirectory;
 import dsqlsim.testing.Campaign;
@@ -21,6 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests {@code --isolate} and {@code --data} through sockets. */
 @Tag("slow")
@@ -106,7 +106,7 @@ class KeptClustersTest {
         String password = new ObjectMapper()
                 .readTree(ready.toFile())
                 .at("/environment/PGPASSWORD")
-                .asText();
+                .asString();
         assertThat(URI.create(server.urls.get(0)).getUserInfo()).isEqualTo("admin:" + password);
         return DriverManager.getConnection(
                 "jdbc:postgresql://127.0.0.1:" + server.port(0) + "/" + database
@@ -171,7 +171,7 @@ class KeptClustersTest {
             sql(two, "begin; delete from item");
             assertThat(server.stop()).as(server::output).isZero();
         }
-        assertThat(new ObjectMapper().readTree(report.toFile()).get("clusters").findValuesAsText("database"))
+        assertThat(new ObjectMapper().readTree(report.toFile()).get("clusters").findValuesAsString("database"))
                 .containsExactly("one", "two");
 
         try (ServeProcess server = new ServeProcess(folder, flags);

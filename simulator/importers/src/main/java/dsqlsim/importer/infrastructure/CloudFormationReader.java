@@ -1,6 +1,5 @@
 package dsqlsim.importer.infrastructure;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Strings;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Streams;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Reads CloudFormation templates, each as one stack per region. */
 public final class CloudFormationReader {
@@ -116,7 +116,7 @@ public final class CloudFormationReader {
 
     private static List<String> namesOf(TemplateStack stack) {
         List<String> names = new ArrayList<>(PSEUDO_PARAMETERS);
-        stack.section("Parameters").fieldNames().forEachRemaining(names::add);
+        stack.section("Parameters").propertyNames().forEach(names::add);
         return names;
     }
 
@@ -164,7 +164,7 @@ public final class CloudFormationReader {
     /** Returns true for a custom resource or a pipeline that deploys a template. */
     private static boolean namesTemplate(JsonNode resource) {
         JsonNode properties = resource.path("Properties");
-        if (resource.path("Type").asText().matches("Custom::.*|AWS::CloudFormation::CustomResource")) {
+        if (resource.path("Type").asString("").matches("Custom::.*|AWS::CloudFormation::CustomResource")) {
             return properties.properties().stream()
                     .anyMatch(each -> each.getKey().matches("(?i).*Template(URL|Body)"));
         }
@@ -197,7 +197,7 @@ public final class CloudFormationReader {
 
     /** Returns false if the resource's condition is known to be false. */
     private boolean exists(TemplateStack stack, Declaration declaration, ResourceKind kind, JsonNode resource) {
-        String condition = resource.path("Condition").asText();
+        String condition = resource.path("Condition").asString("");
         try {
             AttributeValue holds = stack.functions().exists(resource);
             if (holds instanceof UnknownValue unknown) {

@@ -1,12 +1,13 @@
 package dsqlsim.importer.infrastructure;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.yaml.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the files that accompany templates: the manifest of a CDK cloud assembly, and parameter files. */
 public final class DeploymentFiles {
@@ -28,15 +29,15 @@ public final class DeploymentFiles {
                 parse(file, text).path("artifacts").properties()) {
             JsonNode each = artifact.getValue();
             JsonNode properties = each.path("properties");
-            String type = each.path("type").asText();
+            String type = each.path("type").asString("");
             if (type.equals("aws:cloudformation:stack")) {
-                String region = each.path("environment").asText().replaceFirst("(?s).*/", "");
+                String region = each.path("environment").asString("").replaceFirst("(?s).*/", "");
                 entries.add(new AssemblyEntry(
-                        properties.path("templateFile").asText(),
+                        JsonFormat.text(properties.path("templateFile")),
                         Optional.of(region).filter(ResourceAttribute.REGION.asMatchPredicate()),
-                        properties.path("stackName").asText(artifact.getKey())));
+                        JsonFormat.text(properties.path("stackName"), artifact.getKey())));
             } else if (type.equals("cdk:cloud-assembly")) {
-                entries.add(new AssemblyEntry(properties.path("directoryName").asText(), Optional.empty(), ""));
+                entries.add(new AssemblyEntry(JsonFormat.text(properties.path("directoryName")), Optional.empty(), ""));
             }
         }
         return entries;
@@ -47,20 +48,18 @@ public final class DeploymentFiles {
         JsonNode root = parse(file, text);
         JsonNode values = root.has("Parameters") ? root.get("Parameters") : root;
         List<String> assignments = new ArrayList<>();
-        values.properties()
-                .forEach(each ->
-                        assignments.add(each.getKey() + "=" + each.getValue().asText()));
+        values.properties().forEach(each -> assignments.add(each.getKey() + "=" + JsonFormat.text(each.getValue())));
         if (values.isArray()) {
             for (JsonNode each : values) {
-                if (each.isTextual()) {
-                    assignments.add(each.asText());
-                } else if (!each.path("UsePreviousValue").asBoolean()) {
-                    assignments.add(each.path("ParameterKey").asText() + "="
-                            + each.path("ParameterValue").asText());
+                if (each.isString()) {
+                    assignments.add(each.asString(""));
+                } else if (!each.path("UsePreviousValue").asBoolean(false)) {
+                    assignments.add(JsonFormat.text(each.path("ParameterKey")) + "="
+                            + JsonFormat.text(each.path("ParameterValue")));
                 }
             }
         }
-        if (!values.isContainerNode() || assignments.stream().anyMatch(each -> !each.matches("(?s)[A-Za-z0-9]+=.*"))) {
+        if (!values.isContainer() || assignments.stream().anyMatch(each -> !each.matches("(?s)[A-Za-z0-9]+=.*"))) {
             throw new InvalidScenario(List.of(
                     new Problem(file, 0, 0, "expected a list of objects with ParameterKey and ParameterValue")));
         }

@@ -1,23 +1,8 @@
 package dsqlsim.importer.infrastructure;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonStreamContext;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.collect.Iterables;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.yaml.YamlText;
-import java.io.IOException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,19 +22,34 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamContext;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Parses JSON, or CloudFormation's YAML, into a JSON tree. A syntax error gives a position, and never the parser's excerpt. */
 final class InputTree {
     private static final int DEPTH_MAX = 200;
     private static final Pattern JSON_START = Pattern.compile("\\s*+(?:\\[\\s*+)?\\{\\s*+\"");
-    private static final JsonMapper JSON = JsonMapper.builder()
+    private static final JsonMapper JSON = JsonFormat.mapper()
             .nodeFactory(new SortedNodes())
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
     /** CloudFormation allows trailing commas, and takes the last value of a repeated key. */
-    private static final JsonMapper TEMPLATE_JSON = JsonMapper.builder()
+    private static final JsonMapper TEMPLATE_JSON = JsonFormat.mapper()
             .nodeFactory(new SortedNodes())
             .enable(JsonReadFeature.ALLOW_TRAILING_COMMA, JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -114,12 +114,17 @@ final class InputTree {
         return json(JSON, file, text, advice);
     }
 
+    /** Returns a node as JSON. {@code JsonNode.toString} fails at a nesting depth that the reader accepts. */
+    static String written(JsonNode node) {
+        return JSON.writeValueAsString(node);
+    }
+
     private static JsonNode json(JsonMapper mapper, String file, String text, String advice) {
         try {
             return mapper.readTree(text);
-        } catch (JsonProcessingException e) {
-            JsonLocation at = e.getLocation() == null ? JsonLocation.NA : e.getLocation();
-            String problem = e.getOriginalMessage().startsWith("Duplicate field")
+        } catch (JacksonException e) {
+            TokenStreamLocation at = e.getLocation() == null ? TokenStreamLocation.NA : e.getLocation();
+            String problem = e.getOriginalMessage().startsWith("Duplicate Object property")
                     ? "this key is given twice"
                     : "this is not valid JSON" + advice;
             throw new MissingInput(file, Math.max(0, at.getLineNr()), Math.max(0, at.getColumnNr()), problem);
@@ -129,16 +134,14 @@ final class InputTree {
     private void findLines(String text) {
         try (JsonParser parser = TEMPLATE_JSON.createParser(text)) {
             while (parser.nextToken() != null) {
-                JsonStreamContext parent = parser.getParsingContext().getParent();
-                if (parser.currentToken() == JsonToken.FIELD_NAME
+                TokenStreamContext parent = parser.streamReadContext().getParent();
+                if (parser.currentToken() == JsonToken.PROPERTY_NAME
                         && (parent.inRoot() || parent.getParent().inRoot())) {
                     noteLine(
-                            (parent.inRoot() ? "" : parent.getCurrentName() + ".") + parser.currentName(),
+                            (parent.inRoot() ? "" : parent.currentName() + ".") + parser.currentName(),
                             parser.currentTokenLocation().getLineNr());
                 }
             }
-        } catch (IOException e) {
-            throw new IllegalStateException("the text was valid JSON before", e);
         }
     }
 
@@ -198,7 +201,7 @@ final class InputTree {
                     .orElse(scalar.isPlain());
             String value = isTyped ? unquoted.apply(scalar.getValue()) : scalar.getValue();
             boolean isNull = isTyped && value.matches("|~|null|Null|NULL");
-            node = tagged(isNull ? NullNode.instance : TextNode.valueOf(value), scalar.getTag());
+            node = tagged(isNull ? NullNode.instance : StringNode.valueOf(value), scalar.getTag());
         } else if (event.getEventId() == Event.ID.SequenceStart) {
             ArrayNode list = JSON.createArrayNode();
             for (Event next = events.next(); next.getEventId() != Event.ID.SequenceEnd; next = events.next()) {
@@ -216,8 +219,9 @@ final class InputTree {
         ObjectNode map = JSON.createObjectNode();
         for (Event next = events.next(); next.getEventId() != Event.ID.MappingEnd; next = events.next()) {
             JsonNode keyNode = node(next, events, depth + 1, "");
-            String key =
-                    next instanceof ScalarEvent scalar && keyNode.isValueNode() ? scalar.getValue() : keyNode.asText();
+            String key = next instanceof ScalarEvent scalar && keyNode.isValueNode()
+                    ? scalar.getValue()
+                    : JsonFormat.text(keyNode);
             JsonNode value = node(events.next(), events, depth + 1, key);
             if (key.equals("<<")) {
                 for (JsonNode merged : value.isArray() ? value : List.of(value)) {

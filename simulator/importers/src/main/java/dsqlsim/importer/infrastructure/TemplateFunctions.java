@@ -1,8 +1,8 @@
 package dsqlsim.importer.infrastructure;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Ints;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.importer.infrastructure.AttributeValue.AbsentValue;
 import dsqlsim.importer.infrastructure.AttributeValue.ListValue;
 import dsqlsim.importer.infrastructure.AttributeValue.MapValue;
@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** Evaluates the intrinsic functions and conditions of one stack. A result that depends on something unknown is unknown. */
 final class TemplateFunctions {
@@ -60,7 +61,7 @@ final class TemplateFunctions {
 
     /** Evaluates the {@code Condition} of a resource or an output, which is true if it has none. */
     AttributeValue exists(JsonNode entry) {
-        return entry.hasNonNull("Condition") ? condition(entry.get("Condition").asText()) : truth(true);
+        return entry.hasNonNull("Condition") ? condition(entry.get("Condition").asString("")) : truth(true);
     }
 
     /** Returns the text {@code true} or {@code false}, or an unknown value. */
@@ -94,7 +95,7 @@ final class TemplateFunctions {
         if (!node.isValueNode() || node.isNull()) {
             return AbsentValue.ABSENT;
         }
-        return text(node.asText(), false);
+        return text(node.asString(""), false);
     }
 
     /** A dynamic reference names a secret or a stored parameter, which AWS looks up during the deployment. */
@@ -110,10 +111,10 @@ final class TemplateFunctions {
     }
 
     private AttributeValue object(JsonNode node) {
-        String only = node.size() == 1 ? node.fieldNames().next() : "";
+        String only = node.size() == 1 ? node.propertyNames().iterator().next() : "";
         if (only.equals("Ref")
                 || (only.startsWith("Fn::") && !only.startsWith(TemplateStack.LOOP_PREFIX))
-                || (only.equals("Condition") && node.get(only).isTextual())) {
+                || (only.equals("Condition") && node.get(only).isString())) {
             return call(only, node.get(only));
         }
         Map<String, AttributeValue> fields = new LinkedHashMap<>();
@@ -131,7 +132,7 @@ final class TemplateFunctions {
             case "Fn::GetAtt" ->
                 known(
                         argument.isArray() ? argument.path(0) : argument,
-                        name -> attribute(name, argument.path(1).asText()));
+                        name -> attribute(name, JsonFormat.text(argument.path(1))));
             case "Fn::GetStackOutput" ->
                 known(
                         argument.path("StackName"),
@@ -140,9 +141,9 @@ final class TemplateFunctions {
                                 region -> known(
                                         argument.path("OutputName"),
                                         output -> stack.stackOutput(name, region, output))));
-            case "Condition" -> condition(argument.asText());
+            case "Condition" -> condition(argument.asString(""));
             case "Fn::If" -> {
-                AttributeValue holds = condition(argument.path(0).asText());
+                AttributeValue holds = condition(JsonFormat.text(argument.path(0)));
                 yield holds instanceof UnknownValue ? holds : evaluate(argument.path(isTrue(holds) ? 1 : 2));
             }
             case "Fn::Equals" ->
@@ -152,8 +153,10 @@ final class TemplateFunctions {
             case "Fn::FindInMap" -> findInMap(argument);
             case "Fn::Sub" -> substitute(argument);
             case "Fn::Join" ->
-                join(argument.path(0).asText(), evaluate(argument.path(1)).elements());
-            case "Fn::Split" -> split(argument.path(0).asText(), evaluate(argument.path(1)));
+                join(
+                        JsonFormat.text(argument.path(0)),
+                        evaluate(argument.path(1)).elements());
+            case "Fn::Split" -> split(JsonFormat.text(argument.path(0)), evaluate(argument.path(1)));
             case "Fn::Select" -> known(argument.path(0), index -> select(index, evaluate(argument.path(1))));
             case "Fn::Length" -> {
                 AttributeValue list = evaluate(argument);
@@ -229,7 +232,7 @@ final class TemplateFunctions {
     }
 
     private AttributeValue substitute(JsonNode argument) {
-        String text = (argument.isArray() ? argument.path(0) : argument).asText();
+        String text = JsonFormat.text(argument.isArray() ? argument.path(0) : argument);
         JsonNode own = argument.path(1);
         List<AttributeValue> parts = new ArrayList<>();
         int end = 0;

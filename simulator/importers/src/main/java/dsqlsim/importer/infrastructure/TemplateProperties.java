@@ -1,6 +1,5 @@
 package dsqlsim.importer.infrastructure;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ListMultimap;
 import dsqlsim.importer.infrastructure.AttributeValue.MapValue;
 import dsqlsim.importer.infrastructure.CloudResource.Declaration;
@@ -8,6 +7,7 @@ import dsqlsim.text.Suggestion;
 import dsqlsim.text.UserText;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** Finds properties that AWS's resource schemas lack. CloudFormation rejects such a template, and the import cannot use them. */
 final class TemplateProperties {
@@ -31,7 +31,7 @@ final class TemplateProperties {
 
     /** Reports each unknown property of a resource. */
     static void check(Declaration resource, JsonNode declared, AttributeValue properties, ResourceInventory inventory) {
-        declared.fieldNames().forEachRemaining(name -> {
+        declared.propertyNames().forEach(name -> {
             if (!RESOURCE_KEYS.contains(name) && name.matches("\\w+")) {
                 inventory.report(
                         FindingKind.UNKNOWN_PROPERTY,

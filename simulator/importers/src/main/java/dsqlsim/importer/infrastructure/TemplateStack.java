@@ -1,13 +1,9 @@
 package dsqlsim.importer.infrastructure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Streams;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.importer.infrastructure.AttributeValue.AbsentValue;
 import dsqlsim.importer.infrastructure.AttributeValue.TextValue;
 import dsqlsim.importer.infrastructure.AttributeValue.UnknownValue;
@@ -21,6 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** One template, deployed in one region with its parameter values. */
 final class TemplateStack {
@@ -105,7 +106,7 @@ final class TemplateStack {
 
     private static List<String> allowedValues(JsonNode declaration) {
         return Streams.stream(declaration.path("AllowedValues"))
-                .map(each -> each.asText(""))
+                .map(each -> each.asString(""))
                 .toList();
     }
 
@@ -117,12 +118,12 @@ final class TemplateStack {
     }
 
     private static boolean isList(JsonNode declaration) {
-        return declaration.path("Type").asText().contains("List");
+        return declaration.path("Type").asString("").contains("List");
     }
 
     private static boolean isSecret(JsonNode declaration) {
-        return declaration.path("NoEcho").asBoolean()
-                || declaration.path("NoEcho").asText().equalsIgnoreCase("true");
+        return declaration.path("NoEcho").asBoolean(false)
+                || declaration.path("NoEcho").asString("").trim().equalsIgnoreCase("true");
     }
 
     /** Lists the resources, and expands {@code Fn::ForEach}. The parameters must be set first. */
@@ -150,7 +151,7 @@ final class TemplateStack {
         if (!name.startsWith(LOOP_PREFIX)) {
             boolean isNew = made.put(name, node) == null;
             return isNew
-                    && node.path("Type").asText("").matches("[\\w@:-]+")
+                    && node.path("Type").asString("").matches("[\\w@:-]+")
                     && (kindOf(node) == ResourceKind.OTHER || kindOf(node) == ResourceKind.INSTANCE_PARAMETER_GROUP);
         }
         return !node.path(2).properties().isEmpty()
@@ -159,7 +160,7 @@ final class TemplateStack {
     }
 
     static ResourceKind kindOf(JsonNode resource) {
-        String type = resource.path("Type").asText();
+        String type = resource.path("Type").asString("");
         return type.equals(RECORD_GROUP) ? ResourceKind.DNS_RECORD : ResourceKind.of(type);
     }
 
@@ -187,7 +188,7 @@ final class TemplateStack {
                 String flag = each instanceof UnknownValue unknown ? unknown.flag() : "";
                 throw error("the files do not state the list of this loop" + (flag.isEmpty() ? "" : "; add " + flag));
             }
-            bind(node.path(2), node.path(0).asText(), element.text(), new int[] {RESOURCES_MAX * 10})
+            bind(node.path(2), JsonFormat.text(node.path(0)), element.text(), new int[] {RESOURCES_MAX * 10})
                     .properties()
                     .forEach(entry -> expand(entry.getKey(), entry.getValue(), loops + 1, made));
         }
@@ -205,8 +206,8 @@ final class TemplateStack {
             node.forEach(each -> copy.add(bind(each, variable, value, budget)));
             return copy;
         }
-        if (node.path("Ref").asText().equals(variable)) {
-            return TextNode.valueOf(value);
+        if (JsonFormat.text(node.path("Ref")).equals(variable)) {
+            return StringNode.valueOf(value);
         }
         if (node.isObject()) {
             ObjectNode copy = JsonNodeFactory.instance.objectNode();
@@ -215,7 +216,7 @@ final class TemplateStack {
                             copy.set(replaced.apply(each.getKey()), bind(each.getValue(), variable, value, budget)));
             return copy;
         }
-        return node.isTextual() ? TextNode.valueOf(replaced.apply(node.asText())) : node;
+        return node.isString() ? StringNode.valueOf(replaced.apply(node.asString(""))) : node;
     }
 
     Map<String, JsonNode> resources() {
@@ -230,7 +231,7 @@ final class TemplateStack {
                 lines.get(name),
                 file + "@" + region,
                 address(name, part),
-                resources.get(name).path("Type").asText(""));
+                resources.get(name).path("Type").asString(""));
     }
 
     private String shownFile() {
@@ -255,7 +256,7 @@ final class TemplateStack {
         // The default of a Systems Manager parameter is the name under which its value is stored.
         boolean hasDefault = isLiteral(declaration.path("Default"))
                 && allows(declaration, defaultOf(declaration))
-                && !declaration.path("Type").asText().startsWith("AWS::SSM::Parameter::Value");
+                && !declaration.path("Type").asString("").startsWith("AWS::SSM::Parameter::Value");
         if (parameters.containsKey(name) || hasDefault) {
             AttributeValue value = TemplateFunctions.text(
                     parameters.getOrDefault(name, defaultOf(declaration)), isSecret(declaration));
@@ -280,8 +281,8 @@ final class TemplateStack {
     private static String defaultOf(JsonNode declaration) {
         JsonNode value = declaration.path("Default");
         List<String> elements = new ArrayList<>();
-        value.forEach(each -> elements.add(each.asText()));
-        return value.isArray() ? String.join(",", elements) : value.asText("");
+        value.forEach(each -> elements.add(JsonFormat.text(each)));
+        return value.isArray() ? String.join(",", elements) : value.asString("");
     }
 
     private String flag(String parameter) {
@@ -347,7 +348,7 @@ final class TemplateStack {
     /** Returns the value of {@code Fn::GetAtt}. CDK passes a value between regions through a writer and a reader resource. */
     AttributeValue attribute(String name, String attribute) {
         if (!resources.containsKey(name)
-                || !resources.get(name).path("Type").asText().equals("Custom::CrossRegionExportReader")) {
+                || !resources.get(name).path("Type").asString("").equals("Custom::CrossRegionExportReader")) {
             return reference(name);
         }
         for (TemplateStack other : stacks) {

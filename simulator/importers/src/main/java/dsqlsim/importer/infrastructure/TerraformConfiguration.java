@@ -1,9 +1,8 @@
 package dsqlsim.importer.infrastructure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.importer.infrastructure.AttributeValue.AbsentValue;
 import dsqlsim.importer.infrastructure.AttributeValue.TargetUse;
 import dsqlsim.importer.infrastructure.AttributeValue.UnknownValue;
@@ -19,6 +18,8 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** The {@code configuration} of a plan. It follows references through variables and module outputs to resources. */
 final class TerraformConfiguration {
@@ -59,29 +60,29 @@ final class TerraformConfiguration {
 
     /** Returns the key of the instance's provider configuration, such as {@code aws.ohio}; empty in a state. */
     String provider(TerraformInstance instance) {
-        return resource(instance).path("provider_config_key").asText();
+        return JsonFormat.text(resource(instance).path("provider_config_key"));
     }
 
     /** Returns the region that a provider configuration states as a constant or a variable, or else the empty text. */
     String providerRegion(String provider) {
         JsonNode config = root.path("configuration").path("provider_config").path(provider);
         return constant(
-                config.path("module_address").asText(),
+                JsonFormat.text(config.path("module_address")),
                 config.path("expressions").path("region"));
     }
 
     private String constant(String module, JsonNode expression) {
         JsonNode references = expression.path("references");
-        if (references.size() != 1 || !references.path(0).asText().startsWith("var.")) {
-            return expression.path("constant_value").asText("");
+        if (references.size() != 1 || !references.path(0).asString("").startsWith("var.")) {
+            return expression.path("constant_value").asString("");
         }
-        String name = references.get(0).asText().substring("var.".length());
+        String name = references.get(0).asString("").substring("var.".length());
         if (module.isEmpty()) {
-            return root.path("variables").path(name).path("value").asText("");
+            return root.path("variables").path(name).path("value").asString("");
         }
         JsonNode argument = call(module).path("expressions").path(name);
         return argument.isMissingNode()
-                ? module(module).path("variables").path(name).path("default").asText("")
+                ? module(module).path("variables").path(name).path("default").asString("")
                 : constant(parent(module), argument);
     }
 
@@ -152,7 +153,9 @@ final class TerraformConfiguration {
 
         void follow(String module, JsonNode expression, JsonNode forEach) {
             List<String> references = new ArrayList<>();
-            expression.findValues("references").forEach(list -> list.forEach(each -> references.add(each.asText())));
+            expression
+                    .findValues("references")
+                    .forEach(list -> list.forEach(each -> references.add(JsonFormat.text(each))));
             for (String each : references) {
                 if (!isOnlyPrefix(each, references) && visited.add(module + " " + each)) {
                     int before = reached;
@@ -245,7 +248,7 @@ final class TerraformConfiguration {
     private Map<String, JsonNode> resourcesOf(String module) {
         Map<String, JsonNode> byAddress = new LinkedHashMap<>();
         for (JsonNode each : module(module).path("resources")) {
-            byAddress.putIfAbsent(each.path("address").asText(), each);
+            byAddress.putIfAbsent(JsonFormat.text(each.path("address")), each);
         }
         return byAddress;
     }

@@ -1,7 +1,6 @@
 package dsqlsim.importer.infrastructure;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.importer.infrastructure.AttributeValue.AbsentValue;
 import dsqlsim.importer.infrastructure.AttributeValue.ListValue;
 import dsqlsim.importer.infrastructure.AttributeValue.MapValue;
@@ -20,6 +19,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Reads the output of {@code terraform show -json} for a plan or a state. */
 public final class TerraformReader {
@@ -73,11 +74,11 @@ public final class TerraformReader {
     }
 
     private void read(Map<String, String> regions, ResourceInventory inventory) {
-        if (!root.path("format_version").asText().matches("[01]\\.\\d+")) {
+        if (!root.path("format_version").asString("").matches("[01]\\.\\d+")) {
             String what = root.has("lineage") ? "this is a raw state file" : "this is not a plan or state of format 1";
             throw new MissingInput(file, 0, 0, what + ADVICE);
         }
-        if (root.path("errored").asBoolean()) {
+        if (root.path("errored").asBoolean(false)) {
             throw new MissingInput(file, 0, 0, "Terraform failed to complete this plan; fix its errors and plan again");
         }
         if (!root.path("complete").asBoolean(true)) {
@@ -111,7 +112,7 @@ public final class TerraformReader {
         Map<String, JsonNode> changes = new LinkedHashMap<>();
         for (JsonNode each : root.path("resource_changes")) {
             if (isCurrent(each)) {
-                changes.put(each.path("address").asText(), each);
+                changes.put(JsonFormat.text(each.path("address")), each);
             }
         }
         collect(
@@ -134,7 +135,7 @@ public final class TerraformReader {
     private void collect(JsonNode module, Map<String, JsonNode> changes) {
         for (JsonNode each : module.path("resources")) {
             if (isCurrent(each)) {
-                JsonNode change = changes.remove(each.path("address").asText());
+                JsonNode change = changes.remove(JsonFormat.text(each.path("address")));
                 JsonNode details = change == null ? MissingNode.getInstance() : change.path("change");
                 JsonNode sensitive =
                         details.has("after_sensitive") ? details.get("after_sensitive") : each.path("sensitive_values");
@@ -146,7 +147,7 @@ public final class TerraformReader {
 
     /** Returns false for a data source, and for an old object that awaits its deletion. */
     private static boolean isCurrent(JsonNode resource) {
-        return !resource.path("mode").asText().equals("data")
+        return !resource.path("mode").asString("").equals("data")
                 && !resource.has("deposed")
                 && !resource.has("deposed_key");
     }
@@ -154,10 +155,10 @@ public final class TerraformReader {
     private static TerraformInstance instance(
             JsonNode module, JsonNode resource, JsonNode values, JsonNode change, JsonNode sensitive) {
         return new TerraformInstance(
-                module.asText(),
-                resource.path("type").asText(),
-                resource.path("name").asText(),
-                resource.has("index") ? "[" + resource.get("index") + "]" : "",
+                JsonFormat.text(module),
+                JsonFormat.text(resource.path("type")),
+                JsonFormat.text(resource.path("name")),
+                resource.has("index") ? "[" + InputTree.written(resource.get("index")) + "]" : "",
                 values,
                 change.path("after_unknown"),
                 sensitive);
@@ -167,8 +168,8 @@ public final class TerraformReader {
             TerraformInstance instance, TerraformConfiguration configuration, Map<String, String> regions) {
         String provider = configuration.provider(instance);
         return Stream.of(
-                        instance.values().path("region").asText(""),
-                        Arn.parse(instance.values().path("arn").asText(""))
+                        instance.values().path("region").asString(""),
+                        Arn.parse(instance.values().path("arn").asString(""))
                                 .map(Arn::region)
                                 .orElse(""),
                         configuration.providerRegion(provider),
@@ -193,8 +194,8 @@ public final class TerraformReader {
             List<JsonNode> sources,
             Function<List<JsonNode>, AttributeValue> resolver) {
         Set<String> names = new LinkedHashSet<>();
-        values.fieldNames().forEachRemaining(names::add);
-        unknown.fieldNames().forEachRemaining(names::add);
+        values.propertyNames().forEach(names::add);
+        unknown.propertyNames().forEach(names::add);
         Map<String, AttributeValue> fields = new LinkedHashMap<>();
         for (String name : names) {
             List<JsonNode> expressions = sources.stream()
@@ -204,7 +205,7 @@ public final class TerraformReader {
             // The provider computes an attribute that the configuration does not set.
             boolean unset = !sources.isEmpty()
                     && expressions.isEmpty()
-                    && unknown.path(name).asBoolean();
+                    && unknown.path(name).asBoolean(false);
             if (!unset) {
                 JsonNode marks = sensitive.isBoolean() ? sensitive : sensitive.path(name);
                 fields.put(name, value(values.path(name), unknown.path(name), marks, expressions, resolver));
@@ -219,7 +220,7 @@ public final class TerraformReader {
             JsonNode sensitive,
             List<JsonNode> expressions,
             Function<List<JsonNode>, AttributeValue> resolver) {
-        if (unknown.asBoolean()) {
+        if (unknown.asBoolean(false)) {
             return resolver.apply(expressions);
         }
         if (value.isObject()) {
@@ -241,7 +242,7 @@ public final class TerraformReader {
         }
         return value.isNull() || value.isMissingNode()
                 ? AbsentValue.ABSENT
-                : new TextValue(value.asText(), sensitive.asBoolean());
+                : new TextValue(value.asString(""), sensitive.asBoolean(false));
     }
 
     /** A plan reorders blocks, so a block is matched with those of the configuration whose constants it has. */
@@ -251,9 +252,8 @@ public final class TerraformReader {
             for (JsonNode each : expression.isArray() ? expression : List.of(expression)) {
                 boolean agrees = each.properties().stream().allMatch(field -> {
                     JsonNode constant = field.getValue().path("constant_value");
-                    return !constant.isTextual()
-                            || constant.asText()
-                                    .equals(block.path(field.getKey()).asText());
+                    return !constant.isString()
+                            || constant.asString("").equals(JsonFormat.text(block.path(field.getKey())));
                 });
                 if (agrees) {
                     sources.add(each);

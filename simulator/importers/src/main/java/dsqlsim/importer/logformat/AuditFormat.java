@@ -1,7 +1,7 @@
 package dsqlsim.importer.logformat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.primitives.Longs;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.importer.logformat.LoggedEvent.EntryKind;
 import dsqlsim.importer.logformat.LoggedEvent.LogPosition;
 import dsqlsim.sql.SqlLexer;
@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
 
 /** Puts the records of DSQL's audit log in order. They arrive in any order, so a bounded buffer collects each transaction. */
 final class AuditFormat {
@@ -50,21 +51,21 @@ final class AuditFormat {
     /** Takes one record. Returns false if it lacks a field that places it. */
     boolean accept(JsonNode record, LogPosition position) {
         long micros = micros(record.path("event_timestamp"), clock);
-        Long number = Longs.tryParse(record.path("statement_id").asText());
-        String session = record.path("session_id").asText("");
+        Long number = Longs.tryParse(record.path("statement_id").asString(""));
+        String session = record.path("session_id").asString("");
         if (micros == LogClock.NO_TIME || number == null || session.isEmpty()) {
             return false;
         }
         LoggedEvent entry = new LoggedEvent(EntryKind.STARTED, position, session, micros);
-        entry.sql = record.path("statement_text").asText("");
-        entry.rows = record.path("rows_affected").asLong();
+        entry.sql = record.path("statement_text").asString("");
+        entry.rows = record.path("rows_affected").asLong(0);
         if (entry.sql.isEmpty()
                 || entry.sql.startsWith("<")
-                || record.path("substatement_id").asLong() > 1) {
+                || record.path("substatement_id").asLong(0) > 1) {
             return true;
         }
         readParameters(record.path("parameters"), entry);
-        String id = record.path("transaction_id").asText("");
+        String id = record.path("transaction_id").asString("");
         AuditedTransaction transaction = buffer.computeIfAbsent(
                 List.of(session, id.isEmpty() ? "statement " + number : id), any -> new AuditedTransaction());
         if (transaction.statements.putIfAbsent(number, entry) == null) {
@@ -87,17 +88,17 @@ final class AuditFormat {
 
     /** Reads milliseconds since 1970, or a date and time. */
     static long micros(JsonNode time, LogClock clock) {
-        Long millis = Longs.tryParse(time.asText());
+        Long millis = Longs.tryParse(time.asString(""));
         clock.hasFractions |= millis != null;
-        return millis == null ? clock.find(time.asText()) : millis * 1000;
+        return millis == null ? clock.find(time.asString("")) : millis * 1000;
     }
 
     static void readParameters(JsonNode parameters, LoggedEvent entry) {
         List<String> values = new ArrayList<>();
         if (parameters.isArray()) {
-            parameters.forEach(each -> values.add(each.asText(null)));
-        } else if (!parameters.asText("").isEmpty()) {
-            values.addAll(CsvFormat.fields(parameters.asText()));
+            parameters.forEach(each -> values.add(JsonFormat.text(each, null)));
+        } else if (!parameters.asString("").isEmpty()) {
+            values.addAll(CsvFormat.fields(parameters.asString("")));
             values.replaceAll(each -> each.isEmpty() ? null : each);
             entry.hasJoinedParameters = true;
         }

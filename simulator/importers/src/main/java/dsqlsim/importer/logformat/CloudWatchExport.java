@@ -1,15 +1,17 @@
 package dsqlsim.importer.logformat;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
+import dsqlsim.files.JsonFormat;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.exc.JacksonIOException;
 
 /**
  * Streams the log lines inside the JSON of {@code aws logs filter-log-events}, {@code get-log-events} and {@code get-query-results},
@@ -30,8 +32,8 @@ final class CloudWatchExport {
     /** The name of the latest field of a query result. */
     private String field = "";
 
-    CloudWatchExport(Reader json) throws IOException {
-        parser = new JsonFactory().createParser(json);
+    CloudWatchExport(Reader json) {
+        parser = JsonFormat.factory().build().createParser(ObjectReadContext.empty(), json);
     }
 
     /** Returns true if a file with this beginning is such an export. */
@@ -54,10 +56,12 @@ final class CloudWatchExport {
                     return null;
                 }
                 if (token == JsonToken.VALUE_STRING && isMessage(parser.currentName())) {
-                    lines = parser.getText().lines().iterator();
+                    lines = parser.getString().lines().iterator();
                 }
             }
-        } catch (JsonProcessingException e) {
+        } catch (JacksonIOException e) {
+            throw e.getCause();
+        } catch (JacksonException e) {
             isDamaged = true; // The exception can quote the log.
             return null;
         }
@@ -65,9 +69,9 @@ final class CloudWatchExport {
     }
 
     /** {@code name} is null in the list of texts that {@code --query 'events[].message'} gives. */
-    private boolean isMessage(@Nullable String name) throws IOException {
+    private boolean isMessage(@Nullable String name) {
         if ("field".equals(name)) {
-            field = parser.getText();
+            field = parser.getString();
         }
         return name == null
                 || name.equals("message")

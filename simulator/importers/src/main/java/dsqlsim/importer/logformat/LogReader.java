@@ -1,8 +1,6 @@
 package dsqlsim.importer.logformat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dsqlsim.files.JsonFormat;
 import dsqlsim.importer.logformat.LoggedEvent.LogPosition;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,10 +11,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Reads the files of one log. The first recognizable line of each file decides its format. No message quotes the log. */
 public final class LogReader {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = JsonFormat.mapper().build();
     /** The first and the last record of a file may be cut off. */
     private static final int CUT_LINES_MAX = 2;
 
@@ -139,7 +140,7 @@ public final class LogReader {
         JsonNode record;
         try {
             record = JSON.readTree(line);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return false; // The exception quotes the line.
         }
         if (record.has("event_timestamp")) {
@@ -148,20 +149,19 @@ public final class LogReader {
             firstMicros = Math.min(firstMicros, micros);
             return audit.accept(record, position);
         }
-        long micros = clock.find(record.path("timestamp").asText());
+        long micros = clock.find(record.path("timestamp").asString(""));
         if (micros == LogClock.NO_TIME || !record.has("error_severity")) {
             return false;
         }
-        String session =
-                record.path(record.has("session_id") ? "session_id" : "pid").asText();
+        String session = JsonFormat.text(record.path(record.has("session_id") ? "session_id" : "pid"));
         ServerMessage message = new ServerMessage(position, session, micros);
-        message.database = record.path("dbname").asText("");
-        message.virtualTransaction = record.path("vxid").asText("");
-        message.severity = record.path("error_severity").asText();
-        message.sqlState = record.path("state_code").asText("");
-        message.text = record.path("message").asText("").stripTrailing();
-        message.detail = record.path("detail").asText("");
-        message.statement = record.path("statement").asText("").stripTrailing();
+        message.database = record.path("dbname").asString("");
+        message.virtualTransaction = record.path("vxid").asString("");
+        message.severity = record.path("error_severity").asString("");
+        message.sqlState = record.path("state_code").asString("");
+        message.text = record.path("message").asString("").stripTrailing();
+        message.detail = record.path("detail").asString("");
+        message.statement = record.path("statement").asString("").stripTrailing();
         accept(message);
         return true;
     }

@@ -1,6 +1,5 @@
 package dsqlsim.importer.logformat;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.StringNode;
 
 /** One message of a PostgreSQL server, with the fields that all its log formats have. An absent field is empty. */
 final class ServerMessage {
@@ -114,7 +114,7 @@ final class ServerMessage {
         entry.auditedStatement = number;
         entry.sql = fields.get(7).stripTrailing();
         if (fields.size() > 8 && !fields.get(8).equals("<none>")) {
-            AuditFormat.readParameters(TextNode.valueOf(fields.get(8)), entry);
+            AuditFormat.readParameters(StringNode.valueOf(fields.get(8)), entry);
             entry.isExtended = true;
         }
         Long rows = fields.size() > 9 ? Longs.tryParse(fields.get(9)) : null;
