@@ -243,7 +243,7 @@ class DesignReviewTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             rto: 60s   | rto: 61s                               |                          | the objective of 'Server lost' is {rto: 61s
             rpo: 0s    | rpo: 0s, served: 90%                   | --rto 1m                 | served: 90%}, but
             3/s        | 4/s                                    |                          | total rate of 'arrivals' is 4/s, but 3/s in

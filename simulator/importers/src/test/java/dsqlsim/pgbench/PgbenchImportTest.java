@@ -181,7 +181,7 @@ class PgbenchImportTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', quoteCharacter = '`', textBlock = """
             UPDATE member SET v = 1 WHERE mail = 'u' || :a || '@x2.org'              # - update: member(a)
             UPDATE member SET v = 1 WHERE mail = 'u:a@x'; DELETE FROM member WHERE mail = 'u7@x' # - update: member(a) - delete: member(7)
             UPDATE member SET v = 1 WHERE id = md5(:a::text)::uuid                   # - update: member(a)
@@ -222,7 +222,7 @@ class PgbenchImportTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', quoteCharacter = '`', textBlock = """
             CREATE UNIQUE INDEX i ON t (ref); DROP INDEX IF EXISTS i                 # - insert: t
             CREATE TABLE IF NOT EXISTS t (ref int UNIQUE)                            # - insert: t
             ALTER TABLE t ADD UNIQUE (ref); ALTER TABLE t DROP CONSTRAINT t_ref_key  # - insert: t

@@ -115,7 +115,7 @@ public final class ChromeTrace {
         ends.sort(Comparator.<MessageEnd>comparingInt(end -> end.node().id).thenComparingLong(MessageEnd::at));
         for (int i = 0; i < ends.size(); i++) {
             MessageEnd end = ends.get(i);
-            boolean last = i + 1 == ends.size() || ends.get(i + 1).node() != end.node();
+            boolean last = i + 1 == ends.size() || ends.get(i + 1).node().id != end.node().id;
             long room = last ? SLICE_NANOS : ends.get(i + 1).at() - end.at();
             slice(end, Math.min(SLICE_NANOS, room));
             flow(end);

@@ -51,7 +51,11 @@ public final class ValidationRecord {
     /** Adds the rows of a text that {@link #text} produced. */
     public void addJson(String text) throws IOException {
         try {
-            addAll(JSON.readValue(text, new TypeReference<List<ValidationRow>>() {}));
+            List<ValidationRow> read = JSON.readValue(text, new TypeReference<List<ValidationRow>>() {});
+            if (read == null || read.contains(null)) {
+                throw new IOException("expected a list of measurements, but found null");
+            }
+            addAll(read);
         } catch (JacksonException e) {
             TokenStreamLocation at = e.getLocation();
             String where = at == null ? "" : "line " + at.getLineNr() + ", column " + at.getColumnNr() + ": ";

@@ -1,6 +1,7 @@
 package dsqlsim.validate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dsqlsim.render.study.ValidationReport.ValidationRow;
 import dsqlsim.validate.Case.CaseOutcome;
@@ -42,6 +43,12 @@ class ValidationRecordTest {
         other.addJson(Files.readString(file));
         assertThat(other.rows()).isEqualTo(record.rows());
         assertThat(other.rows()).extracting(ValidationRow::seed).containsExactly(101L, 202L, 202L);
+    }
+
+    @Test
+    void aNullIsRefused() {
+        assertThatIOException().isThrownBy(() -> record.addJson("null"));
+        assertThatIOException().isThrownBy(() -> record.addJson("[null]"));
     }
 
     @Test

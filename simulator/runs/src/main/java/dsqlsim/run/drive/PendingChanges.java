@@ -76,12 +76,7 @@ public final class PendingChanges {
         threats.plannedOrders(inOutage).stream()
                 .filter(threats::canStopService)
                 .forEach(each -> actions.add(each.action()));
-        for (Occurrence each : faults.active()) {
-            if (each.action instanceof Operate order
-                    && each.at + order.decisionNanos() >= system.world().now()) {
-                actions.add(order.what());
-            }
-        }
+        threats.undecidedOrders().forEach(each -> actions.add(each.action()));
         return actions;
     }
 

@@ -32,14 +32,14 @@ public record ServiceThreats(
     /** A pool soon replaces its connections if a smaller share of the new ones is refused. */
     private static final double BLOCKING_SHARE = 0.5;
 
+    /** An order under {@code faults} whose decision time has not ended. */
+    record UndecidedOrder(String action, long dueNanos) {}
+
     @Override
     public void addDeadlines(List<Deadline> all) {
-        for (Occurrence each : faults.active()) {
-            if (each.action instanceof Operate order
-                    && each.at + order.decisionNanos() >= system.world().now()) {
-                all.add(Deadline.at(DeadlineKind.OPERATION, "", "decision-time", each.at + order.decisionNanos())
-                        .threatening(Threat.DESPITE_REPAIR));
-            }
+        for (UndecidedOrder each : undecidedOrders()) {
+            all.add(Deadline.at(DeadlineKind.OPERATION, "", "decision-time", each.dueNanos)
+                    .threatening(Threat.DESPITE_REPAIR));
         }
         // The move to a restored cluster discards every commit since the restore point.
         long restoreStep =
@@ -62,6 +62,17 @@ public record ServiceThreats(
                 all.add(Deadline.at(DeadlineKind.OPERATION, "", null, next).threatening(Threat.DESPITE_REPAIR));
             }
         }
+    }
+
+    List<UndecidedOrder> undecidedOrders() {
+        List<UndecidedOrder> orders = new ArrayList<>();
+        for (Occurrence each : faults.active()) {
+            if (each.action instanceof Operate order
+                    && each.at + order.decisionNanos() >= system.world().now()) {
+                orders.add(new UndecidedOrder(order.what(), each.at + order.decisionNanos()));
+            }
+        }
+        return orders;
     }
 
     private void addAlarm(List<Deadline> all, MonitorSpec spec, Monitor monitor) {
