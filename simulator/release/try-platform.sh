@@ -33,7 +33,8 @@ cp -R "$(dirname "$(readlink -f "$(command -v npm)")")/.." "$place/npm"
 ln -s "$place/npm/bin/npm-cli.js" "$place/bin/npm"
 ln -s "$release/dsqlsim" "$place/bin/dsqlsim"
 
-as_user=(env -i "PATH=$place/bin" "HOME=$place/home" "TMPDIR=$place/tmp" npm_config_update_notifier=false)
+# By default, npm leaves its compile cache among the temporary files.
+as_user=(env -i "PATH=$place/bin" "HOME=$place/home" "TMPDIR=$place/tmp" "NODE_COMPILE_CACHE=$place/home/node" npm_config_update_notifier=false)
 if [ "$(id -u)" = 0 ]; then
     chown -R 65534 "$place/home" "$place/tmp" "$place/data"
     as_user=(setpriv --reuid=65534 --regid=65534 --clear-groups "${as_user[@]}")
