@@ -14,6 +14,11 @@ final class AbandonedSessions {
     /** For each blocking transaction or schema change, the latest times at which its abandoned waiters reach their lock timeout. */
     private final Map<Object, PriorityQueue<Long>> byBlocker = new LinkedHashMap<>();
 
+    /** The number of all waiters. It is exact before {@link #nextTimeoutNanos}. */
+    private int total;
+
+    private long nextTimeoutNanos = Long.MAX_VALUE;
+
     /** The time of the last connection that the present abandoned sessions could have excluded; -1 without one. */
     private long lastRefusalNanos = -1;
 
@@ -37,7 +42,10 @@ final class AbandonedSessions {
         }
         boolean timesOut = !session.commits() && instance.lockLane != null;
         if (count() < instance.config.maxConnections) {
-            waiters.add(timesOut ? instance.now() + instance.config.lockTimeout : Long.MAX_VALUE);
+            long timeoutNanos = timesOut ? instance.now() + instance.config.lockTimeout : Long.MAX_VALUE;
+            waiters.add(timeoutNanos);
+            total++;
+            nextTimeoutNanos = Math.min(nextTimeoutNanos, timeoutNanos);
         } else if (waiters.isEmpty()) {
             byBlocker.remove(blocker);
         }
@@ -69,23 +77,28 @@ final class AbandonedSessions {
 
     /** Ends the waits for a transaction or a schema change. */
     void release(Object blocker) {
-        if (!byBlocker.isEmpty()) {
-            byBlocker.remove(blocker);
+        PriorityQueue<Long> waiters = byBlocker.isEmpty() ? null : byBlocker.remove(blocker);
+        if (waiters != null) {
+            total -= waiters.size();
         }
     }
 
     void clear() {
         byBlocker.clear();
+        total = 0;
     }
 
     int count() {
-        int count = 0;
-        for (PriorityQueue<Long> waiters : byBlocker.values()) {
-            while (!waiters.isEmpty() && waiters.peek() <= instance.now()) {
-                waiters.remove();
+        if (instance.now() >= nextTimeoutNanos) {
+            nextTimeoutNanos = Long.MAX_VALUE;
+            for (PriorityQueue<Long> waiters : byBlocker.values()) {
+                while (!waiters.isEmpty() && waiters.peek() <= instance.now()) {
+                    waiters.remove();
+                    total--;
+                }
+                nextTimeoutNanos = waiters.isEmpty() ? nextTimeoutNanos : Math.min(nextTimeoutNanos, waiters.peek());
             }
-            count += waiters.size();
         }
-        return count;
+        return total;
     }
 }
