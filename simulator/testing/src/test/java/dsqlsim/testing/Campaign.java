@@ -8,6 +8,8 @@ import java.util.stream.IntStream;
  *
  * <p>A normal build runs a small sample. {@code .ci/full} sets {@code -Ddsqlsim.full}, and {@code .ci/full --large} adds
  * {@code -Ddsqlsim.large}. Both run only the tests with the tag {@code campaign}.
+ *
+ * <p>A campaign draws its cases from {@link #seeds}, {@link #firstSeed} or {@link #seed}, and has no seed option of its own.
  */
 public final class Campaign {
     /** One light bundled scenario for each architecture. */
@@ -19,7 +21,22 @@ public final class Campaign {
             "lww-clock-skew",
             "nightly-backup-loss");
 
+    /** The option that {@code .ci/full --seed} sets. */
+    public static final String SEED_OPTION = "dsqlsim.campaign-seed";
+
+    private static final int CASES_PER_SEED = 1_000_000;
+
     private Campaign() {}
+
+    /** Returns the seed that selects every sample. It is 0 in a normal build. */
+    public static int seed() {
+        return Integer.parseInt(System.getProperty(SEED_OPTION, "0"));
+    }
+
+    /** Returns the seed of a sample's first case. The samples of two values of {@link #seed} do not overlap. */
+    public static int firstSeed() {
+        return Math.multiplyExact(CASES_PER_SEED, seed());
+    }
 
     public static boolean isFull() {
         return isLarge() || Boolean.getBoolean("dsqlsim.full");
@@ -56,9 +73,10 @@ public final class Campaign {
         TestWatchdog.recordSeed(seed);
     }
 
-    /** Returns the seeds from 0 to {@code count - 1}, and records each as {@link #running} when a loop takes it. */
+    /** Returns consecutive seeds from {@link #firstSeed}, and records each as {@link #running} when a loop takes it. */
     public static Iterable<Integer> seeds(int count) {
-        return () ->
-                IntStream.range(0, count).peek(seed -> running("seed " + seed)).iterator();
+        return () -> IntStream.range(firstSeed(), firstSeed() + count)
+                .peek(seed -> running("seed " + seed))
+                .iterator();
     }
 }
