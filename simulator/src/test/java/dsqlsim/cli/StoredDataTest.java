@@ -206,7 +206,7 @@ class StoredDataTest {
     @MethodSource("commits")
     void scenariosAndTheirNamesAreAccepted(String commit) throws IOException {
         unpack(commit);
-        exitsWith("0", "check " + String.join(" ", files("([^/]*|(bundled|assess-.*|search-.*)/.*)(?<!stack)\\.yaml")));
+        exitsWith("0", "check " + String.join(" ", files("([^/]*|(bundled|assess-.*|search-.*|review)/.*)(?<!stack)\\.yaml")));
         for (String file : files("settings.txt")) {
             assertThat(Files.readAllLines(FOLDER.resolve(file)))
                     .allMatch(id -> Ledger.ids().contains(id) || RetiredSettings.IDS.contains(id));
@@ -272,6 +272,24 @@ class StoredDataTest {
         List<String> stored = junitCases("assess-finished/junit.xml");
         exitsWith("1", "assess assess.yaml --out assess-finished --junit now.xml " + options);
         assertThat(junitCases("now.xml")).isNotEmpty().isEqualTo(stored);
+    }
+
+    @Test
+    void aReviewKeepsItsFilesAndJunitCases() throws IOException {
+        unpack("54d799df");
+        List<String> files = files("review/.*");
+        List<String> stored = junitCases("review/junit.xml");
+        exitsWith("1", "assess today.yaml dsql.yaml --only zone --out review --junit now.xml");
+        assertThat(junitCases("now.xml")).isNotEmpty().isEqualTo(stored);
+        assertThat(files("review/.*")).containsAll(files);
+    }
+
+    @Test
+    void anImportedScenarioPassesWithoutItsOpenFinding() throws IOException {
+        unpack("54d799df");
+        Path scenario = FOLDER.resolve("imported.yaml");
+        Files.writeString(scenario, Files.readString(scenario).replaceFirst("(?m)^imported:\\n( .*\\n)+", ""));
+        assertThat(exitsWith("0", "run imported.yaml")).contains("PASS");
     }
 
     private static List<String> junitCases(String file) throws IOException {

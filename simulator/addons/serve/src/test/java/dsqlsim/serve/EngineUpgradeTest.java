@@ -39,7 +39,7 @@ class EngineUpgradeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.7.0"})
+    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.7.0", "0.13.0"})
     void aReleasedDatabaseOpens(String release) throws Exception {
         Path archive = folder.resolve("database.zip");
         ReleasedEngine.archive(Path.of("src/test/resources/released", release, "engine.sql.gz"), """
