@@ -122,6 +122,9 @@ class RowObjectivesTest {
                 .hasMessageContainingAll("system.yaml:5:25", "unknown failure 'upgrade'", "maintenance");
         assertThatThrownBy(() -> Assessments.read(SYSTEM + "objectives: {failures: {surge: {}}}"))
                 .hasMessageContaining("expected 'rto' or 'rpo'");
+        assertThatThrownBy(() ->
+                        Assessments.read(SYSTEM + CRASH + "objectives: {failures: {mine: {recover: after-repair}}}"))
+                .hasMessageContainingAll("system.yaml:6:", "has 'for'");
         assertThatThrownBy(() -> Assessments.read(SYSTEM + "objectives: {surge: {rto: 1s}}"))
                 .hasMessageContaining("under 'failures'");
     }

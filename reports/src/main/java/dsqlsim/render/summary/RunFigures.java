@@ -236,6 +236,15 @@ public final class RunFigures {
                     WorstOutage.reason(fault),
                     Tone.UNSURE);
         }
+        if (Double.isFinite(worst.get().seconds())
+                && faults.stream().anyMatch(each -> each.findings().rtoFrom() != null)) {
+            Extent counted = faults.stream()
+                    .map(FaultResult::downtime)
+                    .reduce(Extent::worse)
+                    .orElseThrow();
+            String note = "counted from the repair; " + worst.get().value() + " in all";
+            return new Headline(label, "rto", counted.text(), note, tone(counted.seconds()));
+        }
         boolean unknownElsewhere = !open
                 && VerdictRules.worst(faults, VerdictRules::rtoVerdict) == Verdict.UNKNOWN
                 && FigureOverRuns.isRepeated(result);

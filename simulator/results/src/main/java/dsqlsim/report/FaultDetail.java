@@ -28,6 +28,7 @@ import java.util.Optional;
  * @param plannedEnd the simulated second at which the last injection was to end, if the run ended first
  * @param operation the way in which an operation did not complete; null in a drill, and in older files
  * @param evidence the bounds that are compared with the objective; null without an objective, and in older files
+ * @param rtoFrom the simulated second from which the downtime counts; present for {@code recover: after-repair}
  */
 @JsonPropertyOrder({
     "exposure",
@@ -42,7 +43,8 @@ import java.util.Optional;
     "detector",
     "observed",
     "planned-end",
-    "evidence"
+    "evidence",
+    "rto-from"
 })
 public record FaultDetail(
         @JsonInclude(JsonInclude.Include.NON_NULL) RpoExposure exposure,
@@ -68,10 +70,13 @@ public record FaultDetail(
         Double plannedEnd,
 
         @JsonInclude(JsonInclude.Include.NON_NULL) OperationOutcome operation,
-        @JsonInclude(JsonInclude.Include.NON_NULL) FaultEvidence evidence) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) FaultEvidence evidence,
+
+        @JsonProperty("rto-from") @JsonInclude(JsonInclude.Include.NON_NULL)
+        Double rtoFrom) {
     /** The detail of a fault without findings. */
     public static final FaultDetail NONE =
-            new FaultDetail(null, null, null, null, null, null, null, null, Map.of(), null, null, null, null);
+            new FaultDetail(null, null, null, null, null, null, null, null, Map.of(), null, null, null, null, null);
 
     public FaultDetail {
         detector = Frozen.map(detector);
@@ -104,6 +109,9 @@ public record FaultDetail(
     /** Returns the reason why the fault verifies no RTO, as a clause; null if there is none. */
     public String whyUnverified() {
         if (notCompleted == null && failingLoad == null) {
+            if (evidence != null && evidence.has(FaultEvidence.EvidenceGap.WAITED_FOR_REPAIR)) {
+                return "service did not return by itself: delay the repair with the fault's 'for', or with assess.failback-after";
+            }
             return questions()
                     .threat()
                     .map(each -> "service can still stop: " + each.clause())

@@ -19,6 +19,7 @@ public final class FaultDetailBuilder {
     private Double plannedEnd;
     private OperationOutcome operation;
     private FaultEvidence evidence;
+    private Double rtoFrom;
 
     FaultDetailBuilder(FaultDetail original) {
         exposure = original.exposure();
@@ -34,6 +35,7 @@ public final class FaultDetailBuilder {
         plannedEnd = original.plannedEnd();
         operation = original.operation();
         evidence = original.evidence();
+        rtoFrom = original.rtoFrom();
     }
 
     public FaultDetailBuilder exposure(RpoExposure value) {
@@ -101,6 +103,11 @@ public final class FaultDetailBuilder {
         return this;
     }
 
+    public FaultDetailBuilder rtoFrom(Double value) {
+        rtoFrom = value;
+        return this;
+    }
+
     public FaultDetail build() {
         return new FaultDetail(
                 exposure,
@@ -115,6 +122,7 @@ public final class FaultDetailBuilder {
                 observed,
                 plannedEnd,
                 operation,
-                evidence);
+                evidence,
+                rtoFrom);
     }
 }

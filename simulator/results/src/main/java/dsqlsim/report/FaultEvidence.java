@@ -43,6 +43,9 @@ public record FaultEvidence(
         /** The backlog of an outage was too large to simulate. */
         @JsonProperty("truncated-backlog")
         TRUNCATED_BACKLOG,
+        /** The objective has {@code recover: before-repair}, and only the repair ended the outage. */
+        @JsonProperty("waited-for-repair")
+        WAITED_FOR_REPAIR,
         /** The run is an estimate, and the exact run can give another verdict on the RTO. */
         @JsonProperty("estimated-rto")
         ESTIMATED_RTO,
@@ -89,8 +92,10 @@ public record FaultEvidence(
         return new FaultEvidence(rtoLeast, rtoMost, rpoLeast, rpoMost, gaps, aboutRto, aboutRpo);
     }
 
-    FaultEvidence withEndlessOutage() {
-        return new FaultEvidence(null, null, rpoLeast, rpoMost, gaps, rtoDoubt, rpoDoubt);
+    /** Returns this evidence with other bounds of the downtime. */
+    public FaultEvidence withRto(MeasuredRange range) {
+        return new FaultEvidence(
+                stored(range.least()), stored(range.most()), rpoLeast, rpoMost, gaps, rtoDoubt, rpoDoubt);
     }
 
     private static Double stored(double seconds) {

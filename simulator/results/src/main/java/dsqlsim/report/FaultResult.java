@@ -134,7 +134,8 @@ public record FaultResult(
 
     /** Returns this fault with the evidence that its outage never ends. It must have an objective. */
     public FaultResult withEndlessOutage() {
-        return withDetail(each -> each.evidence(detail.evidence().withEndlessOutage()));
+        return withDetail(
+                each -> each.evidence(detail.evidence().withRto(MeasuredRange.exactly(Double.POSITIVE_INFINITY))));
     }
 
     /** The same fault if it did not act on the architecture. {@code reason} is a lower-case clause. */
@@ -145,6 +146,11 @@ public record FaultResult(
     /** Returns the {@link #detail}, or {@link FaultDetail#NONE} if there is none. */
     public FaultDetail findings() {
         return detail == null ? FaultDetail.NONE : detail;
+    }
+
+    /** Returns the second from which the downtime counts. */
+    public double rtoStart() {
+        return findings().rtoFrom() == null ? at : findings().rtoFrom();
     }
 
     /** Returns the RTO with its kind. An older file gives only a lower bound for an outage without an end. */

@@ -32,7 +32,10 @@ public final class Outages {
         double seconds = longest(fault)
                 .map(each -> each.seconds() == null ? Double.POSITIVE_INFINITY : each.seconds())
                 .orElse(0.0);
-        return limit != null && Math.abs(seconds - limit) <= CLOSE_SECONDS + CLOSE_SHARE * limit;
+        double counted = Double.isFinite(seconds) && fault.findings().rtoFrom() != null
+                ? fault.downtime().seconds()
+                : seconds;
+        return limit != null && Math.abs(counted - limit) <= CLOSE_SECONDS + CLOSE_SHARE * limit;
     }
 
     /** Returns the longest outage of a fault, which can have length 0; empty if the fault has no recovery time. */

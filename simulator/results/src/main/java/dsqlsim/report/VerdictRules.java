@@ -123,7 +123,10 @@ public final class VerdictRules {
             return Verdict.UNKNOWN;
         }
         Verdict measured = limit(fault.objective().rto(), facts.evidence().rto());
-        boolean doubted = verifiesNothing(fault, role) || facts.failingLoad() != null || canStillStop(fault, role);
+        boolean doubted = verifiesNothing(fault, role)
+                || facts.failingLoad() != null
+                || facts.evidence().has(EvidenceGap.WAITED_FOR_REPAIR)
+                || canStillStop(fault, role);
         return doubted ? withoutPass(measured) : measured;
     }
 

@@ -3,13 +3,42 @@ package dsqlsim.scenario;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.MaintenanceAction;
 import dsqlsim.scenario.Scenario.Objective;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The RTO and RPO of a single failure. A limit of -1 is taken from the objective of its disruption type.
  *
  * @param failure the id of a fault, or the name of a standard row of {@code assess}
+ * @param recover null if the repair does not affect the RTO
  */
-public record FailureObjective(String failure, long rtoNanos, long rpoNanos) {
+public record FailureObjective(
+        String failure,
+        long rtoNanos,
+        long rpoNanos,
+        @Nullable Recover recover) {
+    /** The relation of a recovery to the repair of its fault. */
+    public enum Recover {
+        /** The RTO counts from the repair. */
+        AFTER_REPAIR,
+        /** Service must return without the repair. Otherwise the run does not show the recovery time. */
+        BEFORE_REPAIR;
+
+        /** Returns the name in scenarios. */
+        public String label() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        /** Returns true if a fault has exactly one repair. */
+        public static boolean appliesTo(Fault fault) {
+            return !fault.lasts() && fault.everyNanos() == 0;
+        }
+    }
+
+    boolean hasLimits() {
+        return rtoNanos >= 0 || rpoNanos >= 0;
+    }
+
     /** Returns true if it names a fault. The row {@code maintenance} stands for every upgrade. */
     public boolean covers(Fault fault) {
         return failure.equals(fault.id())

@@ -128,7 +128,10 @@ public record FailureOutcome(
 
     /** An operator's fixed time does not vary between seeds or forms, so a pass is compared with the rest of its limit. */
     private double usedOfRto(FaultResult fault, @Nullable Double limit) {
-        double downtime = LongestOutage.downtimeSeconds(fault);
+        double whole = LongestOutage.downtimeSeconds(fault);
+        double downtime = Double.isFinite(whole) && fault.findings().rtoFrom() != null
+                ? fault.downtime().seconds()
+                : whole;
         if (limit == null || downtime >= limit) {
             return ShareTest.used(downtime, limit);
         }

@@ -118,7 +118,7 @@ public final class FailureRun {
     public static long startingNanos(Scenario real, long wantedNanos) {
         long verdictEnd = real.faults().stream()
                 .filter(each -> JudgedFaults.rtoNanos(real, each) >= 0)
-                .mapToLong(each -> endAfter(each.atNanos() / 1e9 + JudgedFaults.rtoNanos(real, each) / 1e9))
+                .mapToLong(each -> endAfter(each.atNanos() / 1e9 + JudgedFaults.allowedNanos(real, each) / 1e9))
                 .reduce(0, Math::max);
         long nanos = Math.min(wantedNanos, verdictEnd);
         boolean affordable = LoadEstimate.rate(real) * nanos / 1e9 <= RunExtension.JUDGING_TRANSACTIONS;
@@ -282,7 +282,7 @@ public final class FailureRun {
             return false;
         }
         long from = JudgedFaults.temporaryFailures(scenario).stream()
-                .mapToLong(each -> each.atNanos() + JudgedFaults.rtoNanos(scenario, each) / 2)
+                .mapToLong(each -> each.atNanos() + JudgedFaults.allowedNanos(scenario, each) / 2)
                 .min()
                 .orElse(MAX_NANOS);
         // The long watch has spare capacity, so it shows no failures that the load causes.

@@ -332,7 +332,8 @@ final class RunExtension {
                         .mapToDouble(each -> Math.floor(each.from()))
                         .min()
                         .orElse(0);
-                double nanos = (Math.max(fault.at(), began) + fault.objective().rto()) * 1e9 + 3 * CONFIRMATION_NANOS;
+                double nanos =
+                        (Math.max(fault.rtoStart(), began) + fault.objective().rto()) * 1e9 + 3 * CONFIRMATION_NANOS;
                 end = Math.max(end, (long) Math.min(nanos, (double) MAX_NANOS));
             }
         }
@@ -343,9 +344,10 @@ final class RunExtension {
     private long recurringEndNanos(Try tried) {
         double end = 0;
         for (FaultResult fault : tried.result.faults()) {
-            double share = fault.downtime().seconds() / (tried.seconds - fault.at());
+            double share = fault.downtime().seconds() / (tried.seconds - fault.rtoStart());
             if (judging && share > 0 && permanence(tried).mayRecur(fault) && Permanence.isUndecided(fault)) {
-                end = Math.max(end, Math.ceil(fault.at() + 2 * fault.objective().rto() / share));
+                end = Math.max(
+                        end, Math.ceil(fault.rtoStart() + 2 * fault.objective().rto() / share));
             }
         }
         return (long) Math.min(end * 1e9, (double) MAX_NANOS);

@@ -103,11 +103,6 @@ public final class ShareTest {
             return used > CLOSE_PART;
         }
 
-        /** Returns this run with another part of its limit. */
-        public RunSample using(double part) {
-            return new RunSample(verdict, part, cause, decisive, typesVerified, unknown, needsFullSize);
-        }
-
         /** Returns this run as one that ends the test unless it passes. */
         public RunSample asDecisive() {
             return new RunSample(verdict, used, cause, true, typesVerified, unknown, needsFullSize);

@@ -161,7 +161,7 @@ final class TypeEvidence implements Observer {
                 .filter(each -> each.disruption() == failure.disruption())
                 .findFirst();
         this.failureNanos = failure.atNanos();
-        this.changes = new StateChanges(JudgedFaults.rtoNanos(scenario, failure) / SECOND);
+        this.changes = new StateChanges(JudgedFaults.allowedNanos(scenario, failure) / SECOND);
         this.lasting = failure.lasts();
         this.everyType = lasting && needsEveryType(failure);
         this.lateNanos = objective

@@ -182,6 +182,16 @@ public record FaultRecovery(
         return clients.stream().mapToLong(SeriesDowntime::provenNanos).reduce(0, Math::max);
     }
 
+    /** Returns the downtime of the worst series within a period, as far as the run lasted. */
+    public long nanosWithin(Period period) {
+        return clients.stream()
+                .mapToLong(series -> series.counted().charges().stream()
+                        .mapToLong(each ->
+                                each.outage().period().until(run.runEnd()).commonNanos(period))
+                        .sum())
+                .reduce(0, Math::max);
+    }
+
     /** True if the run ended before a recovery could be expected. */
     public boolean endedEarly() {
         return clients.stream().anyMatch(SeriesDowntime::endedEarly);

@@ -4,10 +4,13 @@ import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultTrait;
 import dsqlsim.fault.FaultTraits;
 import dsqlsim.measure.ResultBuilder;
+import dsqlsim.measure.counts.Period;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultDetail.FailingLoad;
 import dsqlsim.report.FaultDetail.OperationOutcome;
+import dsqlsim.report.FaultEvidence;
+import dsqlsim.report.FaultEvidence.EvidenceGap;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.FaultWindow;
 import dsqlsim.report.FaultResult.ObjectiveResult;
@@ -25,6 +28,12 @@ import java.util.Optional;
 /** Adds the facts of a finished run that limit what the measurements of a fault prove. {@link VerdictRules#faults} weighs them. */
 final class FaultFacts {
     private static final double SAME_MOMENT_SECONDS = 1e-6;
+
+    /** Service must work for this long before a repair that it does not wait for. */
+    private static final long BACK_BEFORE_REPAIR_NANOS = 5_000_000_000L;
+
+    /** The repair can disturb the requests of this last period before it. */
+    private static final long DISTURBED_NANOS = 1_000_000_000L;
 
     private final FinishedRun run;
     private final Scenario scenario;
@@ -47,10 +56,53 @@ final class FaultFacts {
                         : measured.withMistake(run.system().restores().result(measured.id())));
         FailingLoad failing =
                 new PoolFindings(run, builder).advised(fault.findings().failingLoad());
-        return withExtents(withProblem(fault, problem(index, fault))
+        FaultResult whole = withExtents(withProblem(fault, problem(index, fault))
                 .withDetail(detail -> detail.exposure(exposure(index, fault))
                         .failingLoad(failing)
                         .plannedEnd(plannedEnd(index, fault))));
+        return index < 0 ? whole : withRepair(scenario.faults().get(index), whole);
+    }
+
+    /** Applies the key {@code recover} of a fault's objective. */
+    private FaultResult withRepair(Fault stated, FaultResult fault) {
+        long repairNanos = Math.round(fault.at() * 1e9) + stated.forNanos();
+        return scenario.recoverOf(stated)
+                .map(recover -> switch (recover) {
+                    case AFTER_REPAIR -> countedFrom(repairNanos, fault);
+                    case BEFORE_REPAIR -> withWaitFor(repairNanos, fault);
+                })
+                .orElse(fault);
+    }
+
+    /** Leaves out the downtime before the repair. A run that ends before the repair proves none. */
+    private FaultResult countedFrom(long repairNanos, FaultResult fault) {
+        double after = builder.downtimeWithin(fault.id(), new Period(repairNanos, run.endNanos()));
+        boolean ended = fault.healed() != null && fault.downtime().is(ExtentKind.MEASURED);
+        Extent downtime = fault.downtime().is(ExtentKind.UNTIL_REPAIR)
+                ? fault.downtime()
+                : Extent.of(Math.min(after, fault.downtime().seconds()), ended);
+        FaultResult counted =
+                fault.withDetail(detail -> detail.downtime(downtime).rtoFrom(repairNanos / 1e9));
+        FaultEvidence evidence = fault.findings().evidence();
+        if (evidence == null || downtime.is(ExtentKind.UNTIL_REPAIR)) {
+            return counted;
+        }
+        double least = Math.min(after, evidence.rto().least());
+        MeasuredRange range = ended && Double.isFinite(evidence.rto().most())
+                ? MeasuredRange.exactly(least)
+                : MeasuredRange.atLeast(least);
+        return counted.withDetail(detail -> detail.evidence(evidence.withRto(range)));
+    }
+
+    /** The scenario chose the time of the repair, so an outage that the repair ended does not show how long a recovery takes. */
+    private FaultResult withWaitFor(long repairNanos, FaultResult fault) {
+        Period last = new Period(repairNanos - BACK_BEFORE_REPAIR_NANOS, repairNanos - DISTURBED_NANOS);
+        if (fault.healed() == null || builder.downtimeWithin(fault.id(), last) == 0) {
+            return fault;
+        }
+        Extent downtime = fault.downtime();
+        return fault.withGap(EvidenceGap.WAITED_FOR_REPAIR)
+                .withExtents(downtime.is(ExtentKind.MEASURED) ? downtime.untilRepair() : downtime, fault.dataLoss());
     }
 
     /** Returns an operation that was rejected at once. */

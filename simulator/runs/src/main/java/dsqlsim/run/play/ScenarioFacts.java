@@ -16,6 +16,7 @@ import dsqlsim.measure.plan.ScenarioTraits.ClientTraits;
 import dsqlsim.report.ScalingResult;
 import dsqlsim.report.ScalingResult.ClusterSize;
 import dsqlsim.run.drive.MeasuredOperations;
+import dsqlsim.run.scale.JudgedFaults;
 import dsqlsim.run.scale.LatencyMargin;
 import dsqlsim.scenario.OrderTypes;
 import dsqlsim.scenario.RdsInstance;
@@ -113,7 +114,8 @@ public final class ScenarioFacts {
 
     public FaultEntry entry(String id, Fault fault) {
         Objective objective = scenario.objectiveOf(fault).orElse(new Objective(fault.disruption(), -1, -1, -1));
-        return entry(id, fault.kind(), fault.action().describe(), objective, null);
+        long allowedNanos = JudgedFaults.allowedNanos(scenario, fault);
+        return entry(id, fault.kind(), fault.action().describe(), objective.withRto(allowedNanos), null);
     }
 
     /** A latency limit that the scenario states is strict: slower requests are unserved even if the latency is steady. */

@@ -2,8 +2,10 @@ package dsqlsim.run.scale;
 
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultTrait;
+import dsqlsim.scenario.FailureObjective.Recover;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Classifies the faults of a scenario by the evidence that their verdicts need. */
@@ -31,6 +33,13 @@ public final class JudgedFaults {
     /** Returns the RTO objective of a fault; negative without one. */
     public static long rtoNanos(Scenario scenario, Fault fault) {
         return scenario.objectiveOf(fault).map(Scenario.Objective::rtoNanos).orElse(-1L);
+    }
+
+    /** Returns the time from the start of a fault within which service must be back; negative without an RTO objective. */
+    public static long allowedNanos(Scenario scenario, Fault fault) {
+        long rto = rtoNanos(scenario, fault);
+        boolean afterRepair = scenario.recoverOf(fault).equals(Optional.of(Recover.AFTER_REPAIR));
+        return rto >= 0 && afterRepair ? rto + fault.forNanos() : rto;
     }
 
     public static boolean isOrder(Fault fault) {

@@ -3,6 +3,7 @@ package dsqlsim.scenario.parse;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.scenario.FailureObjective;
+import dsqlsim.scenario.FailureObjective.Recover;
 import dsqlsim.scenario.Scenario.Objective;
 import dsqlsim.text.UserText;
 import dsqlsim.yaml.Cursor;
@@ -12,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads {@code objectives}. */
 final class ObjectivesParser {
@@ -23,8 +25,11 @@ final class ObjectivesParser {
     /** The objectives of single failures that {@link #parse} found. */
     List<FailureObjective> ofFailures = List.of();
 
+    private final List<Fault> faults;
+
     ObjectivesParser(List<Fault> faults) {
-        faults.stream().filter(Objects::nonNull).forEach(each -> names.add(each.id()));
+        this.faults = faults.stream().filter(Objects::nonNull).toList();
+        this.faults.forEach(each -> names.add(each.id()));
     }
 
     List<Objective> parse(Cursor yaml) {
@@ -63,12 +68,28 @@ final class ObjectivesParser {
         }
         return value.record(fields -> {
             BorrowedNames.inObjective(fields);
-            FailureObjective objective = new FailureObjective(name, rto(fields), rpo(fields));
-            if (objective.rtoNanos() < 0 && objective.rpoNanos() < 0) {
+            FailureObjective objective = new FailureObjective(name, rto(fields), rpo(fields), recover(name, fields));
+            if (objective.rtoNanos() < 0 && objective.rpoNanos() < 0 && objective.recover() == null) {
                 fields.reject("expected 'rto' or 'rpo'");
             }
             return objective;
         });
+    }
+
+    private Recover recover(String name, Cursor fields) {
+        Cursor yaml = fields.optional(
+                "recover",
+                "`after-repair` counts the RTO from the fault's end. `before-repair` passes only if service returns without the repair.");
+        List<String> labels = Stream.of(Recover.values()).map(Recover::label).toList();
+        if (!yaml.present()) {
+            return null;
+        }
+        Recover recover = Recover.values()[Math.max(0, labels.indexOf(yaml.value(Shape.word(labels))))];
+        if (faults.stream().noneMatch(each -> each.id().equals(name) && Recover.appliesTo(each))) {
+            yaml.reject("'recover' needs a fault of this file that has 'for' and does not repeat; "
+                    + "'assess' sets it for its own rows");
+        }
+        return recover;
     }
 
     private static long rto(Cursor fields) {

@@ -9,7 +9,6 @@ import dsqlsim.diagnosis.DetectorNotes;
 import dsqlsim.diagnosis.OutageCause;
 import dsqlsim.evidence.FailureOutcome;
 import dsqlsim.evidence.InputLines;
-import dsqlsim.evidence.ShareTest;
 import dsqlsim.evidence.ShareTest.CauseKind;
 import dsqlsim.evidence.ShareTest.RunSample;
 import dsqlsim.fault.Fault;
@@ -60,20 +59,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * Reduces the result of a run to a {@link CellMeasurement}. It copies the run's verdicts, with two exceptions. The RTO of a surge counts from
- * its end, and a failback passes only if service returned before the region did.
- */
+/** Reduces the result of a run to a {@link CellMeasurement}. It copies the run's verdicts. */
 public final class MeasurementReader {
 
     /** The abort rate includes this time after a recovery. Every run continues for so long at its full load. */
     private static final double ABORT_WATCH_SECONDS = 15;
-
-    /** Service must work for this long before the region of a failback returns. */
-    private static final double BACK_BEFORE_REPAIR_SECONDS = 5;
-
-    private static final String WAITED_FOR_REPAIR =
-            "service did not return before the region did (assess.failback-after delays the region's return)";
 
     private final Scenario scenario;
     private final RunStyle style;
@@ -148,7 +138,11 @@ public final class MeasurementReader {
         RecoveryTime longest = cause.longest();
         ServiceReturn service = ServiceReturn.of(fault);
         Extent downtime = StudySummary.downtimeOf(fault);
-        boolean permanent = downtime.is(ExtentKind.UNTIL_REPAIR);
+        boolean endedByRepair = downtime.is(ExtentKind.UNTIL_REPAIR)
+                && fault.healed() != null
+                && scenario.recoverOf(scenario.faults().get(0)).isPresent()
+                && Double.isFinite(LongestOutage.downtimeSeconds(fault));
+        boolean permanent = downtime.is(ExtentKind.UNTIL_REPAIR) && !endedByRepair;
         boolean ended = !permanent && (longest == null || longest.seconds() != null);
         boolean neverStopped = Objects.equals(service.after(), 0.0) && service.degradation() != null;
         boolean summed = !permanent && !neverStopped && isSum(longest);
@@ -163,42 +157,20 @@ public final class MeasurementReader {
         }
         Map<String, Double> parts = longest == null ? Map.of() : longest.parts();
         ObjectiveResult objective = fault.objective();
-        Verdict rtoVerdict = objective == null ? null : objective.rtoVerdict();
+
         RunSample sample = outcome.sample();
-        if (style == RunStyle.SURGE && rto != null) {
+        if (fault.findings().rtoFrom() != null && rto != null) {
             String during = degradation != null || rto == 0 ? degradation : "down for " + Figures.duration(rto);
-            rto = Math.min(rto, afterRepair());
+            rto = downtime.seconds();
+
             back = Math.min(back, rto);
             degradation = during == null || (back > 0 && rto <= back)
                     ? null
                     : during
                             + (rto == 0
-                                    ? ", only during the surge"
-                                    : ", until " + Figures.duration(rto) + " after the surge");
+                                    ? ", only during " + faultName()
+                                    : ", until " + Figures.duration(rto) + " after " + faultName());
             parts = Map.of();
-            // The run's objective includes the surge. An outage that began late must not use that time.
-            if (rtoVerdict == Verdict.MET) {
-                double used = ShareTest.used(
-                        rto,
-                        Math.max(0, objective.rto() - scenario.faults().get(0).forNanos() / 1e9));
-                rtoVerdict = used > 1 ? Verdict.MISSED : Verdict.MET;
-                sample = used > 1
-                        ? new RunSample(Verdict.MISSED, used, CauseKind.QUEUE, false, false, null)
-                        : sample.using(Math.max(used, sample.used()));
-            }
-        }
-        if (style == RunStyle.SURGE) {
-            downtime = new Extent(
-                    downtime.kind(), rto != null ? rto : Math.min(downtime.seconds(), simulated - repairSeconds()));
-        } else if (style == RunStyle.FAILBACK && ended && fault.healed() != null && waitedForRepair()) {
-            downtime = downtime.untilRepair();
-        }
-        String unknown = outcome.whyUnknown(fault);
-        // The row chose the time of the repair, so the run does not show how long the recovery takes.
-        if (style == RunStyle.FAILBACK && sample.passes() && rtoVerdict == Verdict.MET && waitedForRepair()) {
-            unknown = WAITED_FOR_REPAIR;
-            rtoVerdict = Verdict.UNKNOWN;
-            sample = new RunSample(Verdict.UNKNOWN, sample.used(), sample.cause(), false, false, unknown);
         }
         AbortSample aborts = back == null ? null : aborts(longest);
         FailureEffect effect = new FailureEffect(
@@ -208,15 +180,15 @@ public final class MeasurementReader {
                 simulated - fault.at(),
                 dataAtRisk(fault),
                 parts,
-                unknown,
+                outcome.whyUnknown(fault),
                 ServiceCurves.of(result, fault),
-                detail(downtime, aborts == null ? null : (Double) aborts.rate()));
+                detail(downtime, permanent, aborts == null ? null : (Double) aborts.rate()));
         return new CellMeasurement(
                 sample.verdict(),
-                rtoVerdict,
+                objective == null ? null : objective.rtoVerdict(),
                 objective == null ? null : objective.rpoVerdict(),
                 effect,
-                evidence(cause, aborts, ended && downtime.is(ExtentKind.UNTIL_REPAIR)),
+                evidence(cause, aborts, endedByRepair),
                 outcome.seconds(),
                 null,
                 sample);
@@ -227,14 +199,12 @@ public final class MeasurementReader {
         return time != null && time.downtime() != null && time.downtime().longest() != null;
     }
 
-    private double afterRepair() {
-        return outcome.downtimeAfter(repairSeconds());
+    private String faultName() {
+        return style == RunStyle.SURGE ? "the surge" : "the fault";
     }
 
-    /** Returns true if there was downtime just before the repair. The last second is left out, because the repair can disturb its requests. */
-    private boolean waitedForRepair() {
-        double repair = repairSeconds();
-        return outcome.downtimeAfter(repair - BACK_BEFORE_REPAIR_SECONDS) > outcome.downtimeAfter(repair - 1);
+    private double afterRepair() {
+        return outcome.downtimeAfter(repairSeconds());
     }
 
     private double repairSeconds() {
@@ -264,11 +234,12 @@ public final class MeasurementReader {
         return fault.rpo().seconds() - earlier > 0.9 * dataAtRisk(fault);
     }
 
-    private EffectDetail detail(Extent downtime, Double abortRate) {
+    private EffectDetail detail(Extent downtime, boolean permanent, Double abortRate) {
         Double failback = style == RunStyle.FAILBACK && Double.isFinite(afterRepair()) ? (Double) afterRepair() : null;
+        boolean countsFromRepair = fault.findings().rtoFrom() != null;
         return new EffectDetail(
-                fault.downtime().is(ExtentKind.UNTIL_REPAIR),
-                style == RunStyle.SURGE ? null : fault.findings().application(),
+                permanent,
+                countsFromRepair ? null : fault.findings().application(),
                 failback,
                 null,
                 scale < 1.01 ? null : (Long) Math.round(scale),
@@ -278,7 +249,7 @@ public final class MeasurementReader {
                 downtime,
                 fault.dataLoss(),
                 style == RunStyle.RESTORE ? null : fault.findings().settled(),
-                style == RunStyle.SURGE || scenario.workloads().size() == 1 ? null : downtimeByWorkload());
+                countsFromRepair || scenario.workloads().size() == 1 ? null : downtimeByWorkload());
     }
 
     private Map<String, Extent> downtimeByWorkload() {
@@ -375,7 +346,7 @@ public final class MeasurementReader {
         List<TableAborts> tables =
                 result.contention() == null ? List.of() : result.contention().tables();
         String outage = endedByRepair
-                ? "Service did not return while the region was lost."
+                ? "Service did not return before the repair."
                 : outcome.shortfall() == null ? outage(service, cause) : "The run had " + outcome.shortfall() + ".";
         return new RunEvidence(
                 cause.phase(),
@@ -494,6 +465,9 @@ public final class MeasurementReader {
         }
         if (missedRto && !fault.downtime().is(ExtentKind.MEASURED)) {
             return service.sentence(fault.downtime()).replaceFirst("^Back after", "Partly back after");
+        }
+        if (missedRto && fault.findings().rtoFrom() != null) {
+            return "Back " + fault.downtime().text() + " after " + faultName() + ".";
         }
         if (missedRto && isSum(longest)) {
             return "Several outages add up to " + Figures.duration(longest.seconds()) + ".";
