@@ -11,7 +11,7 @@ RUN mkdir /opt/dsqlsim && tar -xzf simulator/release/target/dsqlsim-*-linux-*.ta
 FROM debian:bookworm-slim
 COPY --from=build /opt/dsqlsim /opt/dsqlsim
 RUN useradd --create-home --uid 1000 dsqlsim && install -d -o dsqlsim /data && ln -s /opt/dsqlsim/dsqlsim /usr/local/bin/dsqlsim
-# The class archive shortens every start.
+# The class cache shortens every start.
 RUN DSQLSIM_PREPARE=1 dsqlsim --version
 USER 1000
 WORKDIR /data

@@ -7,7 +7,7 @@ COPY dsqlsim dsqlsim.jar THIRD-PARTY.txt /opt/dsqlsim/
 COPY licenses /opt/dsqlsim/licenses
 COPY serve /opt/dsqlsim/serve
 COPY drill /opt/dsqlsim/drill
-# Create the class archive, which shortens start-up.
+# Create the class cache, which shortens start-up.
 RUN ln -s /opt/dsqlsim/dsqlsim /usr/local/bin/dsqlsim && DSQLSIM_PREPARE=1 dsqlsim --version
 WORKDIR /data
 ENTRYPOINT ["dsqlsim"]

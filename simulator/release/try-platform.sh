@@ -22,9 +22,10 @@ builds=("$release"/serve/embedded-postgres-*.jar)
 [ "${#builds[@]}" = 1 ] || fail "expected one PostgreSQL build, found ${#builds[@]}"
 cp -R "$release/example-node" "$place/data"
 (cd "$place/data" && npm install --silent --no-audit --no-fund --ignore-scripts)
+DSQLSIM_PREPARE=1 "$release/dsqlsim" --version > "$place/out"
 chmod -R a-w "$release"
 
-for tool in bash sh env dirname readlink stty cut mktemp mv rm sleep; do
+for tool in bash sh env dirname readlink stty cut cksum mktemp mv rm sleep; do
     ln -s "$(command -v "$tool")" "$place/bin/$tool"
 done
 # Copies, because Node.js may be installed in a folder that only this user can read.
@@ -52,6 +53,9 @@ expect_nothing_left() {
     [ -z "$(ls -A "$place/tmp")" ] || fail "temporary files remain: $(ls -A "$place/tmp")"
     if pgrep -fl "$place/" > "$place/out"; then fail "processes remain: $(cat "$place/out")"; fi
 }
+
+"${as_user[@]}" JAVA_TOOL_OPTIONS=-Xlog:class+load:file=loaded dsqlsim --version > "$place/out" 2>&1
+grep -q 'dsqlsim.cli.Main source: shared objects file' loaded || fail "the archive's Java did not use the class cache"
 
 expect_status 0 run adjudicator-leader-crash --html run.html
 expect_status 1 assess shop --set measure.pass-share=75% --html shop.html

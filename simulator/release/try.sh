@@ -15,7 +15,7 @@ fail() {
 jlink="$(dirname "$(readlink -f "$(command -v java)")")/jlink"
 "$jlink" --add-modules java.se --strip-debug --output "$place/jre"
 mkdir "$place/bin" "$place/data"
-for tool in bash env dirname readlink stty cut mktemp mv rm; do
+for tool in bash env dirname readlink stty cut cksum mktemp mv rm; do
     ln -s "$(command -v "$tool")" "$place/bin/$tool"
 done
 for tool in setpriv chroot unshare; do # As root, serve starts PostgreSQL with one of these.
@@ -43,7 +43,8 @@ run() { # with nothing on the path but the runtime
 }
 
 run DSQLSIM_PREPARE=1 "$release/dsqlsim" --version > "$place/out"
-[ -s "$(echo "$release"/classes-*.jsa)" ] || fail "the launcher did not create the class archive"
+run JAVA_TOOL_OPTIONS=-Xlog:class+load:file=loaded "$release/dsqlsim" --version > "$place/out" 2>&1
+grep -q 'dsqlsim.cli.Main source: shared objects file' "$place/data/loaded" || fail "Java did not use the class cache"
 chmod -R a-w "$release" # a run writes nothing there
 
 run "$release/dsqlsim" run adjudicator-leader-crash --html report.html > "$place/out" 2> "$place/said"

@@ -70,7 +70,7 @@ public final class Breadth implements Callable<Integer> {
             System.err.println("Expected a launcher, a positive limit, and rows among " + rows.keySet() + ".");
             return CommandLine.ExitCode.USAGE;
         }
-        // Neither the build nor the class archive may count.
+        // Neither the build nor the class cache may count.
         ProcessBuilder prepare = new ProcessBuilder(launcher.toAbsolutePath().toString(), "--version").inheritIO();
         prepare.environment().put("DSQLSIM_PREPARE", "1");
         prepare.start().waitFor();

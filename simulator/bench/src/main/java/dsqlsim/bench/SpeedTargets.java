@@ -326,7 +326,7 @@ public final class SpeedTargets implements Callable<Integer> {
                 "run quickstart.yaml --set workload.orders.arrivals=2000/s --set workload.orders.keys.space=1000000");
     }
 
-    /** Each build has the compiler options of its own launcher, but no class archive. */
+    /** Each build has the compiler options of its own launcher, but no class cache. */
     private void withPage(String label, double target, String line) throws IOException, InterruptedException {
         List<String> released = List.of("-XX:TieredStopAtLevel=1", "-XX:CICompilerCount=1");
         double[] seconds = sideBySide(
