@@ -1,7 +1,9 @@
 package dsqlsim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import dsqlsim.testing.Campaign;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +17,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code .ci/full --stale} omits a part only after a complete pass on the same sources. A script stands in for Maven. */
+/** {@code .ci/full --stale} omits a part only after a complete pass on what it reads. Scripts stand in for Maven and {@code .ci/test}. */
 @Tag("external")
 @DisabledOnOs(OS.WINDOWS)
 class FullScriptTest {
@@ -24,14 +26,68 @@ class FullScriptTest {
 
     @BeforeEach
     void createProject() throws IOException {
-        for (String script : List.of(".ci/full", ".ci/part-state")) {
+        for (String script : List.of(".ci/full", ".ci/parts", ".ci/part-state")) {
             write(script, Files.readString(Path.of("..", script)));
         }
-        write("reports/src/test/java/answers/AnswerTest.java", "@FullOnly");
-        write("simulator/src/test/java/run/ModelTest.java", "@FullOnly");
+        write("reports/pom.xml", "<artifactId>dsqlsim-reports");
+        write("reports/src/test/java/dsqlsim/answers/AnswerTest.java", "@FullOnly");
+        write("simulator/pom.xml", "<artifactId>dsqlsim-simulator <artifactId>dsqlsim-reports");
+        write("simulator/src/test/java/dsqlsim/run/ModelTest.java", "@FullOnly");
+        write("simulator/src/test/java/dsqlsim/cli/PageTest.java", "@FullOnly Path.of(\"../docs\")");
+        write("simulator/src/test/java/dsqlsim/PlantedTest.java", "@FullOnly");
         write("scenarios/one.yaml", "");
-        assertThat(write("mvn", "#!/bin/sh\neval \"$MAVEN\"").toFile().setExecutable(true))
-                .isTrue();
+        writeScript("mvn", "echo Maven >> target/calls");
+        writeScript(".ci/test", "echo \"$*\" >> target/calls; eval \"$TESTS\"");
+    }
+
+    @Test
+    void oneBuildAndOnePrintedSeedServeAllParts() throws Exception {
+        String output = full("true", "model answers mutants");
+
+        String seed = output.replaceAll("(?s).*add --seed (\\d+).*", "$1");
+        List<String> calls = Files.readAllLines(project.resolve("target/calls"));
+        assertThat(calls).hasSize(4).startsWith("Maven");
+        assertThat(calls.subList(1, 4)).allMatch(each -> each.contains("-D" + Campaign.SEED_OPTION + "=" + seed + " "));
+        assertThat(output).endsWith("status 0");
+        assertThat(full("false", "--list --seed " + seed)).containsPattern("model +PASS");
+        assertThat(full("false", "--list --seed=0")).containsPattern("model +stale");
+        assertThat(full("false", "--seed 2001")).endsWith("status 2");
+    }
+
+    /** Each of the first two parts ends only when the other has begun. */
+    @Test
+    void twoWorkersTakeTheMutantsAndThenTheLongestPart() throws Exception {
+        write("target/full/answers.seconds", "5");
+        write("target/full/model.seconds", "50");
+
+        full("until [ $(wc -l < target/calls) -ge 3 ]; do sleep 0.05; done", "answers model mutants");
+
+        assertThat(Files.readAllLines(project.resolve("target/calls")))
+                .hasSize(4)
+                .last(STRING)
+                .endsWith("AnswerTest");
+    }
+
+    @Test
+    void aChangeOutdatesOnlyThePartsThatReadIt() throws Exception {
+        String parts = "answers model commands";
+        full("true", parts);
+
+        write("docs/page.md", "changed");
+        assertThat(stale(parts)).containsExactly("commands");
+        write("simulator/src/main/java/Main.java", "changed");
+        assertThat(stale(parts)).containsExactly("commands", "model");
+        full("true", "--stale " + parts);
+        write("reports/src/main/java/Page.java", "changed");
+        assertThat(stale(parts)).containsExactly("commands", "answers", "model");
+    }
+
+    @Test
+    void aFailedBuildRunsNoPart() throws Exception {
+        full("true", "model");
+        writeScript("mvn", "false");
+
+        assertThat(full("true", "model")).doesNotContain("== model").endsWith("status 1");
     }
 
     @Test
@@ -48,10 +104,10 @@ class FullScriptTest {
 
     @Test
     void aFailureOrAnInterruptionReplacesAPass() throws Exception {
-        for (String maven : List.of("false", "kill $PPID", "echo '[ERROR] Tests run: 2, Failures: 1'")) {
+        for (String tests : List.of("false", "kill $PPID")) {
             full("true", "model");
-            full(maven, "model");
-            assertThat(full("true", "--stale model")).as(maven).contains("== model");
+            assertThat(full(tests, "model")).as(tests).endsWith("status 1");
+            assertThat(stale("model")).as(tests).containsExactly("model");
         }
     }
 
@@ -63,22 +119,34 @@ class FullScriptTest {
         assertThat(full("false", "--list --stale")).containsPattern("model +INCOMPLETE");
     }
 
+    private List<String> stale(String parts) throws IOException, InterruptedException {
+        return full("false", "--list --stale " + parts)
+                .lines()
+                .map(line -> line.replaceFirst(" .*", ""))
+                .filter(word -> !word.equals("status"))
+                .toList();
+    }
+
+    private void writeScript(String name, String commands) throws IOException {
+        assertThat(write(name, "#!/bin/sh\n" + commands).toFile().setExecutable(true))
+                .isTrue();
+    }
+
     private Path write(String name, String text) throws IOException {
         Files.createDirectories(project.resolve(name).getParent());
         return Files.writeString(project.resolve(name), text);
     }
 
-    /** Runs the script with a shell command in place of Maven, and returns the output. */
-    private String full(String maven, String arguments) throws IOException, InterruptedException {
+    /** Runs the script with a shell command in place of the tests, and returns the output and the exit status. */
+    private String full(String tests, String arguments) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(("bash .ci/full " + arguments).split(" ", -1))
                 .directory(project.toFile())
                 .redirectErrorStream(true);
         builder.environment().put("PATH", project + File.pathSeparator + System.getenv("PATH"));
-        builder.environment().put("MAVEN", maven);
+        builder.environment().put("TESTS", tests);
         builder.environment().remove("MAVEN_ARGS");
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        process.waitFor();
-        return output;
+        return output + "status " + process.waitFor();
     }
 }

@@ -1,7 +1,6 @@
 package dsqlsim;
 
 import dsqlsim.testing.Campaign;
-import java.util.Random;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.PropagationMode;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
@@ -9,7 +8,7 @@ import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 
 /**
- * Chooses the seed of each jqwik property that states none. The seed is fixed, except in {@code .ci/full}. jqwik loads this hook as a
+ * Chooses the seed of each jqwik property that states none. It follows from {@link Campaign#seed}. jqwik loads this hook as a
  * service.
  *
  * <p>{@code -Ddsqlsim.property-seed=N} repeats a seed. {@code -Ddsqlsim.property-factor=N} multiplies the stated tries of these properties.
@@ -30,7 +29,7 @@ public final class PropertySeed implements AroundPropertyHook {
     }
 
     private static String defaultSeed() {
-        return Boolean.getBoolean("dsqlsim.full") ? Long.toString(new Random().nextLong()) : "1";
+        return Integer.toString(1 + Campaign.seed());
     }
 
     @Override

@@ -16,7 +16,7 @@ class BusySystemsTest {
     @Test
     @Tag("campaign")
     void holds() throws Exception {
-        long first = 1_000_000 * Long.getLong("dsqlsim.answers.seed", 0);
+        long first = Campaign.firstSeed();
         for (long seed = first; seed < first + Campaign.size(10, 100, 1000); seed++) {
             Campaign.running("seed " + seed);
             FeatureChoices choices = new FeatureChoices(seed, Map.of());

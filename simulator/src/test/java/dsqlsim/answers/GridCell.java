@@ -5,6 +5,7 @@ import dsqlsim.fault.Roles;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.Architectures;
 import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.testing.Campaign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -109,10 +110,12 @@ record GridCell(GridSystem system, String fault) {
         return cells.get(Math.floorMod(system.seed, cells.size()));
     }
 
-    /** Returns every {@code step}-th cell. */
+    /** Returns every {@code step}-th cell. The seed of the campaign selects the first. */
     static Stream<GridCell> every(int step) {
         List<GridCell> cells = all();
-        return IntStream.range(0, cells.size()).filter(each -> each % step == 0).mapToObj(cells::get);
+        return IntStream.range(0, cells.size())
+                .filter(each -> each % step == Campaign.seed() % step)
+                .mapToObj(cells::get);
     }
 
     String text() {

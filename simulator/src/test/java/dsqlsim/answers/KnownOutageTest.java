@@ -33,7 +33,7 @@ class KnownOutageTest implements AnswerProperty {
     @Test
     @Tag("campaign")
     void holds() throws Exception {
-        long first = 1_000_000 * Long.getLong("dsqlsim.answers.seed", 0);
+        long first = Campaign.firstSeed();
         for (long seed = first; seed < first + Campaign.size(300, 10_000, 100_000); seed++) {
             check(seed);
         }

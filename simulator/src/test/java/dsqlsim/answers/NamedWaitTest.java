@@ -30,7 +30,7 @@ class NamedWaitTest implements AnswerProperty {
     @TestFactory
     @Tag("campaign")
     Stream<DynamicTest> holds() {
-        return GridCell.every(Campaign.size(41, 1))
+        return GridCell.every(Campaign.size(41, 3, 1))
                 .map(cell -> DynamicTest.dynamicTest(cell.toString(), () -> check(cell)));
     }
 

@@ -6,6 +6,7 @@ import static dsqlsim.answers.UserSystem.OTHER;
 import dsqlsim.answers.OrdinarySystem.Fault;
 import dsqlsim.answers.OrdinarySystem.Load;
 import dsqlsim.answers.OrdinarySystem.Scope;
+import dsqlsim.testing.Campaign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +27,10 @@ final class OrdinarySystems {
         database = new OrdinarySystem(seed, architecture, choices.between(1, 2), 0, List.of(), List.of());
     }
 
-    /** Returns the systems of a campaign. {@code -Ddsqlsim.rewrites.seed=N} selects others, and {@code -Ddsqlsim.rewrites.only=SEED} one. */
+    /** Returns the systems of a campaign. {@code -Ddsqlsim.rewrites.only=SEED} selects one. */
     static List<OrdinarySystem> sequence(int count) {
         Long only = Long.getLong("dsqlsim.rewrites.only");
-        long first = 1_000_000 * Long.getLong("dsqlsim.rewrites.seed", 0);
+        long first = Campaign.firstSeed();
         return (only == null ? LongStream.range(first, first + count) : LongStream.of(only))
                 .mapToObj(OrdinarySystems::generate)
                 .toList();

@@ -34,13 +34,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** On generated systems, every doubt reaches the status, and few doubts withhold a sound pass. {@code -Ddsqlsim.answers.seed=N} selects others. */
+/** On generated systems, every doubt reaches the status, and few doubts withhold a sound pass. */
 @Tag("slow")
 @Tag("campaign")
 class OrdinaryVerdictsTest {
-    private static final long FIRST = 1_000_000 * Long.getLong("dsqlsim.answers.seed", 0);
     private static final int SEEDS = 20;
     private static final double MOST_UNKNOWN = 0.05;
+
+    /** If none of this many systems is UNKNOWN, their share is below the limit with 95 % confidence. */
+    private static final int CLEAN_SAMPLE = 60;
 
     /** Returns an ordinary system with round limits, which are chosen without a look at its figures. */
     private static String withLimits(OrdinarySystem system) {
@@ -55,15 +57,16 @@ class OrdinaryVerdictsTest {
                         "expect: [latency.transaction.p50 < 200ms]\n");
     }
 
-    /** {@code -Ddsqlsim.ordinary.systems=N} sets the number of sound systems. */
+    /** {@code -Ddsqlsim.ordinary.systems=N} limits the number of sound systems. */
     @Test
     void systemsThatPassEverySeedKeepTheirVerdicts() throws InvalidScenario {
         int wanted = Integer.getInteger("dsqlsim.ordinary.systems", Campaign.size(1, 200));
+        int enough = Campaign.isLarge() ? wanted : CLEAN_SAMPLE;
         int sound = 0;
         int unknown = 0;
         int unknownRuns = 0;
         Map<String, List<Long>> byDoubt = new TreeMap<>();
-        for (long seed = FIRST; sound < wanted; seed++) {
+        for (long seed = Campaign.firstSeed(); sound < wanted && (sound < enough || unknown > 0); seed++) {
             Campaign.running("system " + seed);
             List<RunResult> runs = passingRuns(withLimits(OrdinarySystems.generate(seed)));
             if (runs.size() == SEEDS) {
@@ -126,7 +129,7 @@ class OrdinaryVerdictsTest {
     void noPassHasADoubtAndOnlyAPassExitsWithZero(@TempDir Path folder) throws Exception {
         Path json = folder.resolve("result.json");
         for (int number : Campaign.seeds(Campaign.size(3, 100, 1_000))) {
-            OrdinarySystem system = OrdinarySystems.generate(FIRST + number);
+            OrdinarySystem system = OrdinarySystems.generate(number);
             String plain = withLimits(system);
             for (String text : List.of(plain, withPlantedDoubt(system, number))) {
                 CommandAnswer answer = CommandAnswer.of(text, "run", "--json=" + json);
@@ -148,7 +151,7 @@ class OrdinaryVerdictsTest {
     @ValueSource(strings = {"sweep", "risk"})
     void aStudyExitsWithZeroOnlyIfItPasses(String command) throws Exception {
         for (int number : Campaign.seeds(Campaign.size(1, 10, 50))) {
-            OrdinarySystem system = OrdinarySystems.generate(FIRST + number);
+            OrdinarySystem system = OrdinarySystems.generate(number);
             String risk = "risk: [{zone-outage: us-east-1a, per-year: 1, for: 5s}]\n";
             for (String text : List.of(
                     system.text() + "objectives: {rto: 1ms}\n",

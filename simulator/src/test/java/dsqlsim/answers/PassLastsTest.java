@@ -28,7 +28,7 @@ class PassLastsTest implements AnswerProperty {
     @Tag("campaign")
     Stream<DynamicTest> holds() {
         boolean full = Campaign.isFull();
-        return GridCell.every(full ? 1 : 23)
+        return GridCell.every(Campaign.size(23, 3, 1))
                 .filter(cell -> full || cell.system().compareTo(GridCell.GridSystem.LWW) < 0)
                 .map(cell -> DynamicTest.dynamicTest(cell.toString(), () -> check(cell)));
     }

@@ -30,7 +30,7 @@ class ShortenedWaitTest implements AnswerProperty {
     @TestFactory
     @Tag("campaign")
     Stream<DynamicTest> holds() {
-        return GridCell.every(Campaign.size(53, 1))
+        return GridCell.every(Campaign.size(53, 3, 1))
                 .map(cell -> DynamicTest.dynamicTest(cell.toString(), () -> check(cell)));
     }
 

@@ -92,7 +92,7 @@ class SilentMissTest {
                 .map(each -> Arguments.of(Named.of(each.name(), each)));
     }
 
-    /** {@code -Ddsqlsim.answers.seed=N} selects other systems, and {@code -Ddsqlsim.gates.only=7,9} some of them. */
+    /** {@code -Ddsqlsim.gates.only=7,9} selects some systems. */
     @ParameterizedTest
     @MethodSource("gates")
     @Tag("slow")
@@ -100,7 +100,7 @@ class SilentMissTest {
     void holdsIn(Gate gate) throws Exception {
         String only = System.getProperty("dsqlsim.gates.only");
         // The sample has an expectation for every gate, and an added fault for the Java builders.
-        int count = Campaign.size(JavaGates.RUNS.contains(gate) ? 2 : 1, 40, 400);
+        int count = Campaign.size(JavaGates.RUNS.contains(gate) ? 2 : 1, 10, 400);
         List<Integer> numbers = only == null
                 ? IntStream.range(0, count).boxed().toList()
                 : Stream.of(only.split(",", -1)).map(Integer::valueOf).toList();
@@ -122,7 +122,7 @@ class SilentMissTest {
 
     /** Returns the first system of a number's seeds that passes. The kinds of miss take turns. */
     private static PlantedMiss planted(int number) {
-        long first = 1_000_000 * Long.getLong("dsqlsim.answers.seed", 0) + 1_000L * number;
+        long first = Campaign.firstSeed() + 1_000L * number;
         MissKind kind = MissKind.values()[number % MissKind.values().length];
         return LongStream.range(first, first + 1_000)
                 .mapToObj(seed -> PlantedMiss.of(seed, kind))

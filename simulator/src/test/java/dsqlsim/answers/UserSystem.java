@@ -1,5 +1,6 @@
 package dsqlsim.answers;
 
+import dsqlsim.testing.Campaign;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -162,8 +163,8 @@ public final class UserSystem {
     }
 
     /**
-     * Returns the systems of a campaign. Each is the candidate with the most new pairs of features. {@code -Ddsqlsim.answers.seed=N}
-     * selects another campaign, {@code -Ddsqlsim.answers.count=N} sets its size, and {@code -Ddsqlsim.answers.only=SEED,...} repeats single systems. The name of a
+     * Returns the systems of a campaign. Each is the candidate with the most new pairs of features. {@code -Ddsqlsim.answers.count=N}
+     * sets its size, and {@code -Ddsqlsim.answers.only=SEED,...} repeats single systems. The name of a
      * {@link StoredSystem} can replace a seed.
      */
     public static List<UserSystem> sequence(int count, Map<String, String> fixed) {
@@ -175,7 +176,7 @@ public final class UserSystem {
                             : StoredSystem.read(each).system())
                     .toList();
         }
-        long next = 1_000_000 * Long.getLong("dsqlsim.answers.seed", 0);
+        long next = Campaign.firstSeed();
         Set<String> covered = new HashSet<>(); // Looked up, never iterated.
         List<UserSystem> systems = new ArrayList<>();
         while (systems.size() < Integer.getInteger("dsqlsim.answers.count", count)) {

@@ -284,7 +284,7 @@ class ImportTerraformTest {
     @Test
     @Tag("campaign")
     void everyMergeLoadsKeepsTheTransactionsAndCanBeRepeated() throws Exception {
-        Random random = new Random(1);
+        Random random = new Random(1L + Campaign.firstSeed());
         for (int i : Campaign.seeds(Campaign.size(3, 150))) {
             String base = Library.NAMES.get(random.nextInt(Library.NAMES.size()));
             Path plan = plan(PLANS.get(i % PLANS.size()));
@@ -321,7 +321,7 @@ class ImportTerraformTest {
     @Test
     @Tag("campaign")
     void aDamagedPlanNeverCrashesOrLeaks() throws IOException {
-        Random random = new Random(2);
+        Random random = new Random(2L + Campaign.firstSeed());
         List<String> damage = List.of("\"SECRET-value\"", "null", "[]", "{}", "-1", "true", "[{\"key\": 1}]");
         for (int i : Campaign.seeds(Campaign.size(12, 600))) {
             JsonNode value = new ObjectMapper().readTree(damage.get(Math.max(0, random.nextInt(12) - 5)));

@@ -74,7 +74,7 @@ class LabEditsPageTest {
     @Tag("campaign")
     Stream<DynamicTest> theRunTheLinkAndTheFileAgreeAfterAnySequence(@TempDir Path folder) {
         return DynamicTest.stream(
-                EditSequences.batches(1, Campaign.size(1, 200)).stream(),
+                EditSequences.batches(1, Campaign.size(1, 30, 200)).stream(),
                 seeds -> "seeds " + seeds,
                 seeds -> EditSequences.check(browser, server.address().toString(), folder, seeds));
     }

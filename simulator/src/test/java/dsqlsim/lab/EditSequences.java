@@ -36,7 +36,7 @@ import org.openqa.selenium.interactions.Actions;
 
 /**
  * Applies random sequences of the web UI's controls. After each, the page's run, its link and its downloaded file have the same
- * fingerprint, and no edit is missing. {@code -Ddsqlsim.lab.seed=N} selects the first seed, and {@code -Ddsqlsim.lab.sequences=N} their number.
+ * fingerprint, and no edit is missing. {@code -Ddsqlsim.lab.first=N} selects the first sequence, and {@code -Ddsqlsim.lab.sequences=N} their number.
  */
 public final class EditSequences {
     /** One small system in the forms that an edit must handle. Typing adds words after "notes". */
@@ -141,8 +141,8 @@ public final class EditSequences {
     }
 
     /** Returns the seeds in batches. Each batch is a test, so that a busy machine does not reach the time limit. */
-    public static List<List<Long>> batches(long defaultSeed, int defaultCount) {
-        long first = Long.getLong("dsqlsim.lab.seed", defaultSeed);
+    public static List<List<Long>> batches(long offset, int defaultCount) {
+        long first = Long.getLong("dsqlsim.lab.first", Campaign.firstSeed() + offset);
         long end = first + Integer.getInteger("dsqlsim.lab.sequences", defaultCount);
         List<List<Long>> batches = new ArrayList<>();
         for (long from = first; from < end; from += BATCH) {

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("campaign")
 class OutagePropertiesTest {
-    private static final int FROM = Integer.getInteger("dsqlsim.outage.from", 0);
+    private static final int FROM = Integer.getInteger("dsqlsim.outage.from", Campaign.firstSeed());
     private static final int RUNS = Integer.getInteger("dsqlsim.outage.runs", Campaign.size(48, 300, 2_000));
     private static final long FAULT = UserSystem.FAULT_AT * 1_000 * MS;
     private static final long END = 75_000 * MS;

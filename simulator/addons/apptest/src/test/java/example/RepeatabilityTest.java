@@ -30,7 +30,8 @@ class RepeatabilityTest {
         }
     }
 
-    private static FaultPlan plan(int seed) {
+    private static FaultPlan plan(int number) {
+        int seed = Campaign.firstSeed() + number;
         Random random = new Random(seed * 7919L);
         List<AimedFault> faults = new ArrayList<>();
         for (int i = 0; i < seed % 4; i++) {
@@ -68,6 +69,7 @@ class RepeatabilityTest {
                         "-XX:+UseSerialGC",
                         "-XX:ActiveProcessorCount=8",
                         "-Ddsqlsim.turn-seconds=600",
+                        "-D" + Campaign.SEED_OPTION + "=" + Campaign.seed(),
                         "-cp",
                         System.getProperty("java.class.path"),
                         OtherProcess.class.getName(),

@@ -67,9 +67,8 @@ class LwwChaosTest {
                 "crash, pause, slow, zone-outage, partition, impair, clock"
             })
     void nothingIsLostAndAllArrives(String kinds) {
-        for (int seed = 1; seed <= Campaign.size(1, 4); seed++) {
-            Campaign.running("seed " + seed);
-            RunResult result = Told.run(TEXT.replace("KINDS", kinds), "seed=" + seed);
+        for (int seed : Campaign.seeds(Campaign.size(1, 2, 4))) {
+            RunResult result = Told.run(TEXT.replace("KINDS", kinds), "seed=" + (seed + 1));
             assertThat(result.verdict()).isNotEqualTo(RunVerdict.VIOLATED);
             keepsAll(result);
         }

@@ -49,7 +49,7 @@ class SlowLeaderStartTest {
             3 | region-outage: us-east-2                      | leader-placement=us-east-2
             """)
     void winnersDoNotDeposeEachOther(int regions, String fault, String setting) {
-        for (int seed = 0; seed < Campaign.size(5, 50); seed++) {
+        for (int seed : Campaign.seeds(Campaign.size(5, 25, 50))) {
             RunResult result = Told.safe(Told.run(
                     SYSTEM.formatted(TOPOLOGIES.get(regions - 1), fault),
                     "seed=" + seed,

@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Compares the estimates of generated systems with their exact runs. The properties {@code dsqlsim.estimates}, {@code
- * dsqlsim.estimates.from} and {@code dsqlsim.estimates.seed} select the systems. {@code dsqlsim.estimates.cache} names a folder that keeps
+ * Compares the estimates of generated systems with their exact runs. The properties {@code dsqlsim.estimates} and {@code
+ * dsqlsim.estimates.from} select the systems. {@code dsqlsim.estimates.cache} names a folder that keeps
  * the systems and their exact results. {@code dsqlsim.estimates.divisors} lists the divisors of the default budget.
  */
 class EstimateAgreementTest {
@@ -64,7 +64,7 @@ class EstimateAgreementTest {
     void noEstimateContradictsItsExactRun(boolean ordinary) throws Exception {
         int count = Integer.getInteger("dsqlsim.estimates", Campaign.size(0, 40, 200));
         int from = Integer.getInteger("dsqlsim.estimates.from", 0);
-        long seed = Long.getLong("dsqlsim.estimates.seed", 1);
+        long seed = 1L + Campaign.seed();
         List<String> contradictions = new ArrayList<>();
         int moderate = 0;
         int unknown = 0;
@@ -150,7 +150,7 @@ class EstimateAgreementTest {
     @Test
     @FullOnly
     void noVerdictDependsOnTheAgeOfADnsCache() throws Exception {
-        long seed = Long.getLong("dsqlsim.estimates.seed", 1);
+        long seed = 1L + Campaign.seed();
         List<String> failures = new ArrayList<>();
         for (int number = 0; number < Campaign.size(0, 24, 400); number++) {
             String text = cachingSystem(new SplittableRandom(seed * 1_000_003 + number));

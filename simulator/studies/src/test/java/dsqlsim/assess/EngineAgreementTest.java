@@ -203,7 +203,7 @@ class EngineAgreementTest {
     @Tag("campaign")
     void compareAndAssessAgreeOnGeneratedSystems() {
         List<Architecture> all = Architectures.all();
-        Random random = new Random(54);
+        Random random = new Random(54L + Campaign.firstSeed());
         List<Executable> cases = new ArrayList<>();
         for (int i : Campaign.seeds(Campaign.size(2, 8 * all.size()))) {
             String region = pick(random, "us-east-1", "us-east-2");

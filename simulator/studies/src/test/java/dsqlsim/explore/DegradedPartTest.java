@@ -277,7 +277,7 @@ class DegradedPartTest {
     void falseSuspicionsAreSafe() throws Exception {
         Log log = new Log();
         for (int number : Campaign.seeds(Campaign.size(4, 300, 3_000))) {
-            Draft draft = Draft.of(Exploration.drawn(Long.getLong("dsqlsim.suspicions.seed", 1), number, Budget.ANY));
+            Draft draft = Draft.of(Exploration.drawn(1, number, Budget.ANY));
             draft.block("settings").putAll(Map.of("health.detector", "on", "health.false-suspicions-until", "1m"));
 
             CheckedRun.Result result = CheckedRun.run(CheckedRun.read(draft.text()), Budget.ANY, log);

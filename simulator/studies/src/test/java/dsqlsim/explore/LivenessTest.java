@@ -20,8 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The liveness property of DSQL. From 45 s after one lasting fault until two stable times later, the clients of each zone get 98 % of
- * their requests served within 1.5 s, and a shard has at most three elections. {@code -Ddsqlsim.liveness.seed} sets the first seed,
- * and {@code -Ddsqlsim.liveness.cases} the number of seeds.
+ * their requests served within 1.5 s, and a shard has at most three elections. {@code -Ddsqlsim.liveness.cases} sets the number of seeds.
  */
 @Tag("slow")
 class LivenessTest {
@@ -33,10 +32,9 @@ class LivenessTest {
     @Test
     @Tag("campaign")
     void everyZoneIsServedDespiteOneLastingFault() throws Exception {
-        long first = Long.getLong("dsqlsim.liveness.seed", 0);
         List<String> failed = new ArrayList<>();
         for (int seed : Campaign.seeds(Integer.getInteger("dsqlsim.liveness.cases", Campaign.size(1, 150, 1_000)))) {
-            LastingFault fault = new LastingFault(first + seed);
+            LastingFault fault = new LastingFault(seed);
             List<String> problems = problems(fault, fault.text, new Service(fault));
             if (!problems.isEmpty()) {
                 failed.add(problems + " in\n" + fault.text);
@@ -49,10 +47,9 @@ class LivenessTest {
     @Test
     @Tag("campaign")
     void theDetectorDoesNoHarm() throws Exception {
-        long first = Long.getLong("dsqlsim.liveness.seed", 0);
         List<String> failed = new ArrayList<>();
         for (int seed : Campaign.seeds(Integer.getInteger("dsqlsim.liveness.cases", Campaign.size(1, 60, 300)))) {
-            LastingFault cluster = new LastingFault(first + seed);
+            LastingFault cluster = new LastingFault(seed);
             String text = cluster.withMildFaults();
             Service on = service(cluster, text);
             if (on.unservedRegions().isEmpty()) {

@@ -39,7 +39,7 @@ class SettledStateTest {
     @Test
     @Tag("campaign")
     void theAbortRateFollowsFirstCommitterWinsAtAnyLength() {
-        long first = Long.getLong("dsqlsim.property-seed", 1);
+        long first = 1L + Campaign.firstSeed();
         for (long seed = first; seed < first + Campaign.size(1, 12); seed++) {
             Campaign.running("seed " + seed);
             SplittableRandom random = new SplittableRandom(seed);
@@ -143,7 +143,7 @@ class SettledStateTest {
     @Test
     @Tag("campaign")
     void aPoolSettlesOnlyBelowItsCapacity() {
-        long first = Long.getLong("dsqlsim.property-seed", 1);
+        long first = 1L + Campaign.firstSeed();
         for (long seed = first; seed < first + Campaign.size(2, 30); seed++) {
             Campaign.running("seed " + seed);
             int pool = 1 + (int) (seed % 4);

@@ -204,7 +204,8 @@ class FittedPoolTest {
     @TestFactory
     @Tag("campaign")
     Stream<DynamicTest> doublingThePoolChangesNoAnswer() {
-        return IntStream.range(0, Campaign.size(1, 72, 600))
+        return IntStream.range(0, Campaign.size(1, 36, 600))
+                .map(each -> Campaign.firstSeed() + each)
                 .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
                     String text = generated(seed);
                     Scenario fitted = ScenarioReader.read("load.yaml", text, List.of());

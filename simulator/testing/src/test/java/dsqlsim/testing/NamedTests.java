@@ -12,6 +12,7 @@ import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -39,8 +40,9 @@ public final class NamedTests {
         LauncherDiscoveryRequestBuilder request =
                 LauncherDiscoveryRequestBuilder.request().filters(named);
         selections.forEach(each -> request.selectors(DiscoverySelectors.selectClass(each.className())));
-        tags("groups").ifPresent(tags -> request.filters(TagFilter.includeTags(tags)));
-        tags("excludedGroups").ifPresent(tags -> request.filters(TagFilter.excludeTags(tags)));
+        listed("engines").ifPresent(names -> request.filters(EngineFilter.includeEngines(names)));
+        listed("groups").ifPresent(tags -> request.filters(TagFilter.includeTags(tags)));
+        listed("excludedGroups").ifPresent(tags -> request.filters(TagFilter.excludeTags(tags)));
 
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
         LauncherFactory.create().execute(request.build(), listener);
@@ -58,7 +60,7 @@ public final class NamedTests {
         return summary.getTestsSucceededCount() == 0 ? NO_TEST_RAN : 0;
     }
 
-    private static Optional<List<String>> tags(String property) {
+    private static Optional<List<String>> listed(String property) {
         return Optional.ofNullable(System.getProperty(property))
                 .filter(value -> !value.isBlank())
                 .map(value -> List.of(value.split(",", -1)));

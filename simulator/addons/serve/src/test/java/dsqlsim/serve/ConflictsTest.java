@@ -148,7 +148,7 @@ class ConflictsTest {
             List<VirtualClient> clients = List.of(own.connect(0), own.connect(1), own.connect(0), own.connect(1));
             // The planted bug skips every eighth row, so the accounts take eight consecutive numbers.
             clients.get(0).run("update account set balance = 100");
-            Random random = new Random(1);
+            Random random = new Random(1L + Campaign.firstSeed());
             for (int round = 0; round < Campaign.size(10, 25); round++) {
                 Campaign.running("seed 1, round " + round);
                 for (VirtualClient client : clients) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Compares a writer and a reader with plain PostgreSQL at REPEATABLE READ, on random schemas. Only in the served cluster, each
  * statement is first run and rolled back, and another client writes in between without committing. Neither may change a result.
- * The properties dsqlsim.seed and dsqlsim.steps select other runs.
+ * The property dsqlsim.steps sets the length of a run.
  */
 @Tag("campaign")
 class DifferentialTest {
@@ -32,7 +32,7 @@ class DifferentialTest {
             "set bytea_output = escape",
             "reset all");
 
-    private final long seed = Long.getLong("dsqlsim.seed", 1);
+    private final long seed = 1L + Campaign.seed();
     private final Random random = new Random(seed);
     private final List<String> history = new ArrayList<>();
     private int compared;

@@ -58,7 +58,7 @@ class KilledServerTest {
     @TempDir
     Path folder;
 
-    private final Random random = new Random(1);
+    private final Random random = new Random(1L + Campaign.firstSeed());
     private final AtomicLong ids = new AtomicLong();
     private final Set<Long> committed = ConcurrentHashMap.newKeySet();
     /** The transfers whose COMMIT got no answer. The next start decides them. */

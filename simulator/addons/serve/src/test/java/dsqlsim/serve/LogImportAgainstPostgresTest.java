@@ -150,7 +150,7 @@ class LogImportAgainstPostgresTest {
             for (int i = 0; i < CLIENTS; i++) {
                 SqlBackend connection = new PostgresConnection(address, SETTINGS, pid -> {});
                 connections.add(connection);
-                Random random = new Random(7919L * i);
+                Random random = new Random(7919L * i + Campaign.firstSeed());
                 clients.add(() -> {
                     connected.await();
                     runClient(connection, random, left);

@@ -105,7 +105,7 @@ class LogImportAgainstServeTest {
     @FullOnly
     void theLogOfPostgresPredictsTheAbortsOnServe(int seed) throws Exception {
         Campaign.running("seed " + seed);
-        List<AppRequest> requests = application(new Random(7919L * seed));
+        List<AppRequest> requests = application(new Random(7919L * seed + Campaign.firstSeed()));
         LogImport log = runOnPostgres(requests);
         runOnServe(requests);
 

@@ -57,7 +57,7 @@ class ProtocolFuzzTest {
                 "create table t (id int primary key, s text); create table kept (id int primary key)")) {
             VirtualClient bystander = served.connect(1);
             bystander.run("begin; insert into kept values (1)");
-            Random random = new Random(35);
+            Random random = new Random(35L + Campaign.firstSeed());
             int disconnected = 0;
             for (int round = 0; round < ROUNDS; round++) {
                 Campaign.running("seed 35, round " + round);
@@ -122,7 +122,7 @@ class ProtocolFuzzTest {
                 "dsqlsim",
                 "é");
         SqlRules rules = SqlRules.bundled();
-        Random random = new Random(35);
+        Random random = new Random(35L + Campaign.firstSeed());
         for (int round = 0; round < 50 * ROUNDS; round++) {
             Campaign.running("seed 35, round " + round);
             StringBuilder text = new StringBuilder();

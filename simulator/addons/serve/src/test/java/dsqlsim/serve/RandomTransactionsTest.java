@@ -95,7 +95,7 @@ class RandomTransactionsTest {
             plain.script(schema);
             VirtualClient client = served.connect(0);
             VirtualClient disturber = served.connect(1);
-            Random random = new Random(1);
+            Random random = new Random(1L + Campaign.firstSeed());
             List<String> history = new ArrayList<>();
             for (int step = 0; step < STEPS; step++) {
                 Campaign.running("seed 1, " + name + ", step " + step);
@@ -121,7 +121,7 @@ class RandomTransactionsTest {
         try (VirtualCluster served = cluster(SCHEMA)) {
             List<VirtualClient> clients = List.of(served.connect(0), served.connect(1), served.connect(0));
             VirtualClient auditor = served.connect(1);
-            Random random = new Random(2);
+            Random random = new Random(2L + Campaign.firstSeed());
             List<String> results = new ArrayList<>();
             for (int step = 0; step < STEPS; step++) {
                 Campaign.running("seed 2, step " + step);

@@ -54,7 +54,7 @@ class TableLockAgainstPostgresTest {
                 new PostgresAddress(admin.host(), admin.port(), "table_locks", admin.user(), admin.password());
         ExecutorService threads = Executors.newCachedThreadPool();
         List<SqlBackend> connections = new ArrayList<>();
-        Random random = new Random(1);
+        Random random = new Random(1L + Campaign.firstSeed());
         int queued = 0;
         try (SqlBackend monitor = connect(address)) {
             monitor.script(

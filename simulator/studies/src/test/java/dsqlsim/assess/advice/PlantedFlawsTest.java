@@ -191,11 +191,11 @@ class PlantedFlawsTest {
                 .findings();
     }
 
-    /** {@code -Ddsqlsim.planted-seed=N} gives other systems, and {@code -Ddsqlsim.planted=PATTERN} selects some by name. */
+    /** {@code -Ddsqlsim.planted=PATTERN} selects some systems by name. */
     @TestFactory
     @Tag("campaign")
     Stream<DynamicTest> eachFlawIsOneFindingWithARemedyThatPasses() {
-        long seed = Long.getLong("dsqlsim.planted-seed", 1);
+        long seed = 1L + Campaign.seed();
         List<PlantedFlaw> flaws = new ArrayList<>(PlantedFlaw.all());
         List<List<PlantedFlaw>> pairs = new ArrayList<>();
         flaws.forEach(one -> flaws.stream()

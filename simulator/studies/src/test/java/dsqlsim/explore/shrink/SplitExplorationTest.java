@@ -45,7 +45,7 @@ class SplitExplorationTest {
     void generatedSplitsAreSafeAndEnd(Budget budget) throws Exception {
         ScenarioGenerator random = new ScenarioGenerator(request(budget, null));
         Map<String, Long> events = new TreeMap<>();
-        for (int number = 0, left = Campaign.size(5, 15, 30); left > 0; number++) {
+        for (int number = Campaign.firstSeed(), left = Campaign.size(5, 15, 30); left > 0; number++) {
             Campaign.running("scenario " + number);
             Draft draft = random.draw(number);
             if (draft.block("settings").containsKey("storage.split-restore-time")) {
