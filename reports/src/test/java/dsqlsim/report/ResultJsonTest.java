@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dsqlsim.report.ResultJson.UnreadableResultException;
 import dsqlsim.report.Timeline.Series;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ResultJsonTest {
@@ -22,6 +23,7 @@ class ResultJsonTest {
     }
 
     @Test
+    @Tag("slow")
     void readsBackWhatItWrote() throws UnreadableResultException {
         String text = ResultJson.write(Sample.regionIsolation());
         RunResult read = ResultJson.read(text);

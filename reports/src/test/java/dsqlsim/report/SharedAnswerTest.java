@@ -55,6 +55,7 @@ class SharedAnswerTest {
     }
 
     @Test
+    @Tag("slow")
     void anyResultHasAPicture() throws IOException {
         assertThat(picture(Sample.empty()).getWidth()).isEqualTo(2400);
         assertThat(picture(HostileSample.result()).getWidth()).isEqualTo(2400);

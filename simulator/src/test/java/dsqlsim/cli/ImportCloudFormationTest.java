@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -118,6 +119,7 @@ class ImportCloudFormationTest {
     }
 
     @Test
+    @Tag("slow")
     void aCopyOfASingleRegionBackupAddsItsRegion() {
         InfrastructureRun run = run(
                 template("aurora"),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The references of an expression are only an upper bound of its value. The fixture is a plan of the real Terraform. */
@@ -27,6 +28,7 @@ class ImportedSelectionsTest {
     }
 
     @Test
+    @Tag("slow")
     void anIndexOrAConditionIsAskedForAndTheAnswerCounts() {
         for (String name : List.of("variable", "local", "condition", "mixed", "attribute", "output", "argument")) {
             String key = EXPERIMENT + name + ".target.0.resource_arns=";

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -260,6 +261,7 @@ class ImportedWeaknessesTest {
         "192, 6000",
         "256, 6000"
     })
+    @Tag("slow")
     void auroraMysqlHasItsOwnConnectionLimits(String size, String limit) throws IOException {
         String range = ", 'serverlessv2_scaling_configuration': [{'min_capacity': 0.5, 'max_capacity': " + size + "}]";
         String cluster = size.startsWith("db.") ? primary(size, "8.0", "") : primary("db.serverless", "8.0", range);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What can't be printed was not said: no command ends well then. */
@@ -29,6 +30,7 @@ class StandardOutputTest {
     }
 
     @Test
+    @Tag("slow")
     void aFullDiskIsAFailure() {
         for (String command :
                 new String[] {"list", "metrics", "help", "--version", "schema", "check region-isolation"}) {
@@ -47,6 +49,7 @@ class StandardOutputTest {
     }
 
     @Test
+    @Tag("slow")
     void whatWentWrongBeforeCountsMore() {
         assertThat(to(0, "No space left on device", "check", "nothing-of-the-kind.yaml"))
                 .isEqualTo(2);

@@ -75,6 +75,7 @@ class HtmlReportTest {
     }
 
     @Test
+    @Tag("slow")
     void whateverAScenarioContainsStaysText() {
         String page = HtmlReport.render(HostileSample.result());
         String still = SCRIPT.matcher(page).replaceAll("");

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SweepReportTest {
@@ -50,6 +51,7 @@ class SweepReportTest {
     }
 
     @Test
+    @Tag("slow")
     void thePageOfAnyStudyCanBeSentByMail() {
         SweepResult one = sweep("many");
         SweepResult many = new SweepResult(

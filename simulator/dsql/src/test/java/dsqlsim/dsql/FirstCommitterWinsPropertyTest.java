@@ -28,6 +28,7 @@ class FirstCommitterWinsPropertyTest {
     record Ask(long afterMicros, long openMicros, List<Integer> rows) {}
 
     @Property(tries = 60)
+    @Tag("slow")
     void inOneShard(@ForAll("asks") List<Ask> asks) {
         firstCommitterWins(1, Map.of(), asks);
     }

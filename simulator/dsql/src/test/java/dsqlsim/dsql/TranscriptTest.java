@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -22,6 +23,7 @@ class TranscriptTest {
     private static final String DASHES = "----";
 
     @TestFactory
+    @Tag("slow")
     Stream<DynamicTest> transcripts() throws IOException {
         List<Path> files;
         try (Stream<Path> all = Files.list(TRANSCRIPTS)) {

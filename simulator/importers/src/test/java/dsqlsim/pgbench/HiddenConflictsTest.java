@@ -108,6 +108,7 @@ class HiddenConflictsTest {
     }
 
     @Test
+    @Tag("slow")
     void onlyASerializableLogWarnsOfCoarseLocks() {
         for (String level : List.of("SERIALIZABLE", "REPEATABLE READ")) {
             SampleLog log = new SampleLog();
@@ -135,6 +136,7 @@ class HiddenConflictsTest {
     }
 
     @Test
+    @Tag("slow")
     void transactionNumbersShowABatchInAutocommitMode() throws InvalidScenario {
         String timed = "LOG:  duration: 0.1 ms  execute S_1: ";
         List<List<String>> batches =

@@ -12,6 +12,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 class OrderedLagTest {
     private static final int RECORDS = 100_000;
@@ -33,6 +34,7 @@ class OrderedLagTest {
     }
 
     @Property
+    @Tag("slow")
     void recordsKeepTheirOrderAndTheirLagHasTheDistribution(
             @ForAll("distributions") String text, @ForAll("ratesPerSecond") double rate) {
         Distribution distribution = DistributionParser.parse(text);

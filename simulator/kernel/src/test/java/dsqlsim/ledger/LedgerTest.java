@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dsqlsim.yaml.FactFile;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LedgerTest {
@@ -156,6 +157,7 @@ class LedgerTest {
     }
 
     @Test
+    @Tag("slow")
     void wrongSettingsSayWhatWasExpected() {
         assertThat(Ledger.problem("adjudicator.leese", "1s"))
                 .contains("unknown setting 'adjudicator.leese'; did you mean 'adjudicator.lease'?");

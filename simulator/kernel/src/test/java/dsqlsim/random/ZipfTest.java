@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.random.Zipf.AliasTable;
 import dsqlsim.random.Zipf.RejectionInversion;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ class ZipfTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0.1, 0.5, 0.99, 1, 1.0000000001, 1.5, 3})
+    @Tag("slow")
     void ranksFollowTheLawWithoutATableToo(double skew) {
         follows(new RejectionInversion(1000, skew), skew);
     }

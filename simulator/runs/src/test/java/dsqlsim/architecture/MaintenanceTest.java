@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import dsqlsim.alternative.aurora.Ran;
 import dsqlsim.render.narrative.Story;
 import dsqlsim.report.FaultResult.RecoveryTime;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -145,6 +146,7 @@ class MaintenanceTest {
 
     /** In 40 s blue writes 800 rows and green applies 400, so green needs another 40 s. */
     @Test
+    @Tag("slow")
     void theBacklogOfGreenLengthensTheSwitchover() {
         Ran ran = Ran.of(MULTI_AZ, BLUE_GREEN, SLOW_GREEN);
         assertThat(writes(ran, "m").parts().get("green-catch-up")).isCloseTo(40.0, within(12.0));
@@ -207,6 +209,7 @@ class MaintenanceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"crash: {role: writer}", "zone-outage: us-east-1a"})
+    @Tag("slow")
     void aSwitchoverFinishesAfterTheWriterIsReplaced(String fault) {
         Ran ran = Ran.of(MULTI_AZ, SLOW_GREEN, "faults=[{id: m, at: 20s, blue-green: {}}, {at: 22s, " + fault + "}]");
         assertThat(ran.at("blue-green-done")).isGreaterThan(ran.at("writer-promoted"));
@@ -240,6 +243,7 @@ class MaintenanceTest {
     }
 
     @Test
+    @Tag("slow")
     void maintenanceRepeatsButDoesNotOverlap() {
         Ran ran = Ran.of(
                 MULTI_AZ,
@@ -266,6 +270,7 @@ class MaintenanceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"self-managed", "dsql-single-region"})
+    @Tag("slow")
     void otherArchitecturesSayThatItDoesNotApply(String architecture) {
         Ran ran = Ran.of(MULTI_AZ, "duration=50s", BLUE_GREEN, "topology.architecture=" + architecture);
         assertWarns(ran, "blue-green does not apply to " + architecture);

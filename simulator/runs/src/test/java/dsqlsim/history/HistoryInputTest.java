@@ -89,6 +89,7 @@ class HistoryInputTest {
     }
 
     @Test
+    @Tag("slow")
     void anAnnotationIsIgnoredWithOneWarning() throws MalformedHistoryException {
         List<String> warnings = new ArrayList<>();
         Histories.read("h.json", LOST_UPDATE.replace("\"id\"", "\"note\": \"a\", \"id\""), warnings::add);

@@ -7,11 +7,13 @@ import java.util.EnumMap;
 import java.util.Map;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The checker agrees with the definitions of the models on whatever is small enough for trying everything. */
 class HistoryOracleTest {
     @Property(tries = 1500)
+    @Tag("slow")
     void tinyHistoriesAreJudgedByTheDefinition(@ForAll long seed) {
         History history = TinyHistories.draw(seed);
         for (Model model : Model.values()) {
@@ -31,6 +33,7 @@ class HistoryOracleTest {
 
     /** So that the property says something: of each model both verdicts are common. */
     @Test
+    @org.junit.jupiter.api.Tag("slow")
     void bothVerdictsAreDrawn() {
         Map<Model, Integer> allowed = new EnumMap<>(Model.class);
         for (long seed = 0; seed < 400; seed++) {

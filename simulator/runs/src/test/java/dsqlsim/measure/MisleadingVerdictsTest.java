@@ -86,6 +86,7 @@ class MisleadingVerdictsTest {
     }
 
     @Test
+    @Tag("slow")
     void aFaultWithoutAnObjectiveCannotProlongAnOutageUnnoticed() throws InvalidScenario {
         for (int at : new int[] {15, 30}) {
             RunResult result = run(
@@ -184,6 +185,7 @@ class MisleadingVerdictsTest {
     // ---- exposure
 
     @Test
+    @Tag("slow")
     void aReplicationBacklogIsAtRisk() throws InvalidScenario {
         String slowLink = "{id: slow, at: 20s, impair: {between: [us-east-1, us-east-2], delay: 20s}}";
 
@@ -196,6 +198,7 @@ class MisleadingVerdictsTest {
     }
 
     @Test
+    @Tag("slow")
     void onlyWritesToOneTableCanConflictInAPartition() throws InvalidScenario {
         assertThat(partitioned("{update: 'east(1)'}")).isEqualTo(Verdict.MISSED);
         assertThat(partitioned("{update: 'west(1)'}")).isEqualTo(Verdict.MET);
@@ -248,6 +251,7 @@ class MisleadingVerdictsTest {
     }
 
     @Test
+    @Tag("slow")
     void anUnfinishedRecoveryNamesItsNextStep() throws InvalidScenario {
         RunResult result = run(GLOBAL, "duration=200s", faults(REGION_LOST.replace("10s", "120s")));
 
@@ -258,6 +262,7 @@ class MisleadingVerdictsTest {
     }
 
     @Test
+    @Tag("slow")
     void aRepairWithoutASpareMachinePromisesNone() throws InvalidScenario {
         String topology = "topology={architecture: self-managed, regions: [us-east-1]}";
         String timers = "settings={self-managed.detect: 5s, self-managed.decide: 5s, self-managed.provision: 5m}";

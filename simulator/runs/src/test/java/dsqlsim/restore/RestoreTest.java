@@ -14,6 +14,7 @@ import dsqlsim.run.play.Options;
 import dsqlsim.run.play.Shortening;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ class RestoreTest {
 
     @ParameterizedTest
     @ValueSource(strings = {DSQL, "dsql-multi-region", AURORA, "aurora-global", "self-managed", "active-active-lww"})
+    @Tag("slow")
     void aPointInTimeRestoreLosesTheCommitsFromTheMistakeUntilRepointing(String architecture) throws Exception {
         RestoreRuns run = new RestoreRuns(architecture, DROP + RESTORE, "duration=60s");
 
@@ -127,6 +129,7 @@ class RestoreTest {
     }
 
     @Test
+    @Tag("slow")
     void aFailoverDoesNotUndoAMistake() throws Exception {
         RestoreRuns run = new RestoreRuns(
                 "aurora-global",
@@ -144,6 +147,7 @@ class RestoreTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"{point: 21s}", "{point: latest}", "{from: backup, point: latest}"})
+    @Tag("slow")
     void aLaterPointKeepsTheMistake(String restore) throws Exception {
         RestoreRuns run = new RestoreRuns(AURORA, BAD_WRITE + ", {at: 30s, restore: " + restore + "}");
 
@@ -174,6 +178,7 @@ class RestoreTest {
             backup        | backup.first=22s                | every available backup is newer than 20 s
             backup        | backup.retention=10s            | every available backup is newer than 20 s
             """)
+    @Tag("slow")
     void anImpossibleRestoreIsRejected(String restore, String setting, String reason) throws Exception {
         RestoreRuns run =
                 new RestoreRuns(DSQL, DROP + ", {at: 30s, restore: " + restore + "}", setting, "duration=35s");
@@ -204,6 +209,7 @@ class RestoreTest {
     }
 
     @Test
+    @Tag("slow")
     void dsqlWaitsForARestorablePointOnlyIfALagIsStated() throws Exception {
         String settings =
                 "settings={backup.point-in-time: on, backup.restore-time: 10s, backup.data-size: 0B, backup.repoint: 5s}";
@@ -247,6 +253,7 @@ class RestoreTest {
     }
 
     @Test
+    @Tag("slow")
     void aRestoreStartsAgainAfterTheOutageOfItsRegion() throws Exception {
         RestoreRuns run = new RestoreRuns(DSQL, DROP + RESTORE + ", {at: 33s, for: 7s, region-outage: us-east-1}");
 
@@ -255,6 +262,7 @@ class RestoreTest {
     }
 
     @Test
+    @Tag("slow")
     void aRestoreContinuesThroughTheOutageOfAZone() throws Exception {
         RestoreRuns run = new RestoreRuns(DSQL, DROP + RESTORE + ", {at: 33s, for: 20s, zone-outage: us-east-1a}");
 
@@ -273,6 +281,7 @@ class RestoreTest {
     }
 
     @Test
+    @Tag("slow")
     void aComparisonFollowsARestoreOfManyHoursAtReducedLoad() throws Exception {
         Scenario scenario = RestoreRuns.scenario(
                 "self-managed",

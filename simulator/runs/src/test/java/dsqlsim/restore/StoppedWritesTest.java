@@ -8,10 +8,12 @@ import dsqlsim.report.Judge;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.Architectures;
 import dsqlsim.scenario.InvalidScenario;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StoppedWritesTest {
     @Test
+    @Tag("slow")
     void aRestoreDiscardsOnlyTheCommitsBeforeItsOrder() throws InvalidScenario {
         for (Architecture each : Architectures.all()) {
             RestoreRuns run = new RestoreRuns(

@@ -258,6 +258,7 @@ class AutomaticFailoverTest {
     }
 
     @Test
+    @Tag("slow")
     void patroniRaisesAShortLease() {
         String lease = "self-managed.failover-after=10s";
         assertWithin(downtimes(lease), 21.5, 30);

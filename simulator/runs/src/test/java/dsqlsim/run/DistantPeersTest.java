@@ -22,6 +22,7 @@ class DistantPeersTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1, 'us-west-2, us-east-1'", "2, auto, 'us-east-1, us-west-2'", "3, 3, 'us-west-2, us-east-1'"})
+    @Tag("slow")
     void commitsHaveOneModeInBothRegions(int seed, String shards, String regions) {
         RunResult result =
                 Told.run(CLUSTER, "seed=" + seed, "topology.shards=" + shards, "topology.regions=[" + regions + "]");

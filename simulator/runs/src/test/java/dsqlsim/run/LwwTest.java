@@ -187,6 +187,7 @@ class LwwTest {
 
     /** With a delay of its own for each update the newest is missing with rate / (rate + 1 / mean). */
     @Test
+    @Tag("slow")
     void delaysThatOvertakeMakeHalfTheReadsStale() {
         RunResult result = Told.run(STALE, "active-active-lww.apply-delay=exponential(500ms)");
         assertThat(staleShare(result)).isCloseTo(0.5, within(0.03));
@@ -291,6 +292,7 @@ class LwwTest {
                 "disk: {role: replica, zone: us-east-1a, lose: true}",
                 "disk: {role: replica, zone: us-east-1a, stall: true}"
             })
+    @Tag("slow")
     void oneReplicaLessLosesNothing(String fault) {
         RunResult result = Told.run(
                 BOTH_WRITE, "active-active-lww.rebuild-time=2s", "faults=[{id: f, at: 5s, for: 10s, " + fault + "}]");

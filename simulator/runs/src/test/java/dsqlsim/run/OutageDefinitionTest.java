@@ -92,6 +92,7 @@ class OutageDefinitionTest {
     }
 
     @Test
+    @Tag("slow")
     void theTransactionThatIsHitWorstIsNamed() {
         RunResult result = oneRegion(
                 "topology.shards=3",

@@ -163,6 +163,7 @@ class OutcomeMatrixTest {
     // ---- the matrix
 
     @TestFactory
+    @Tag("slow")
     Stream<DynamicTest> storageCopyLost() {
         String f = "storage copy";
         String copy = "{id: f, at: 10s, disk: {role: storage, zone: us-east-1a, pick: 0, lose: true}}";
@@ -190,6 +191,7 @@ class OutcomeMatrixTest {
     }
 
     @TestFactory
+    @Tag("slow")
     Stream<DynamicTest> computeNodeLost() {
         String f = "compute node";
         String writer = "{id: f, at: 10s, crash: {role: writer, region: us-east-1}}";
@@ -321,6 +323,7 @@ class OutcomeMatrixTest {
     }
 
     @TestFactory
+    @Tag("slow")
     Stream<DynamicTest> linkCut() {
         String f = "link cut";
         String cut = "{id: f, at: 10s, partition: {between: [[us-east-1], [us-east-2]]}}";

@@ -9,6 +9,7 @@ import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Observer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What leaders send at a pace of their own keeps nobody waiting. */
@@ -45,6 +46,7 @@ class PaceTest {
     }
 
     @Test
+    @Tag("slow")
     void withRareKeepAlivesTheLeaseIsRenewedInTime() throws InvalidScenario {
         assertThat(slowest("adjudicator.keepalive-interval=1s", "adjudicator.election-timeout=4s..8s"))
                 .isLessThan(300);

@@ -6,10 +6,12 @@ import dsqlsim.run.play.Options;
 import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ProgressShareTest {
     @Test
+    @Tag("slow")
     void aRunThatEndsByCountTellsHowFarItIs() {
         List<Double> shares = new ArrayList<>();
         Scenario scenario = Small.scenario("small.yaml", "duration=1h", "stop={attempts: 4000}");

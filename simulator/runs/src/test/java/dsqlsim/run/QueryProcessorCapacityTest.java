@@ -6,6 +6,7 @@ import static dsqlsim.run.Told.safe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.RunResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A zone's pool of query processors works on so many statements at once; what comes on top waits, and may wait ever longer. */
@@ -20,12 +21,14 @@ class QueryProcessorCapacityTest {
     }
 
     @Test
+    @Tag("slow")
     void enoughOfThemMakeNoDifference() {
         assertThat(with("1000").run().fingerprint())
                 .isEqualTo(with("unlimited").run().fingerprint());
     }
 
     @Test
+    @Tag("slow")
     void someMakeStatementsWait() {
         assertThat(statement(with("6"))).isGreaterThan(1.05 * statement(with("unlimited")));
         assertThat(with("6").workloads().get(0).availability()).isGreaterThan(0.99);
@@ -33,6 +36,7 @@ class QueryProcessorCapacityTest {
 
     /** Three do three fifths of the work of five; clients wait for a connection, so that little of it is for nobody. */
     @Test
+    @Tag("slow")
     void tooFewAreOverloaded() {
         RunResult overloaded = with("3");
         assertThat(overloaded.workloads().get(0).throughput() / 300).isBetween(0.5, 0.7);

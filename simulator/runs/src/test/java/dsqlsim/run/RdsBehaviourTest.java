@@ -57,6 +57,7 @@ class RdsBehaviourTest {
             failover: {to: us-east-1}           | aurora.driver=proxy     | false
             failover: {to: us-east-1}           | workload.app.timeout=2s | false
             """)
+    @Tag("slow")
     void onlyAReplacedPrimaryLeavesConnectionsHanging(String fault, String setting, boolean hangs) {
         RunResult result =
                 Told.run(RDS, "workload.app.connections.dead-after=tcp", "faults=[{at: 20s, " + fault + "}]", setting);
@@ -86,6 +87,7 @@ class RdsBehaviourTest {
     }
 
     @Test
+    @Tag("slow")
     void aSlowPromotionIsNotAbandoned() {
         for (int seed = 1; seed <= 10; seed++) {
             assertThat(Told.run(RDS, "duration=5m", "rds.promotion-time=uniform(1s, 200s)", "seed=" + seed)
@@ -115,6 +117,7 @@ class RdsBehaviourTest {
         "reader, aurora.driver=dns, false",
         "reader, aurora.proxy-reads=any, false"
     })
+    @Tag("slow")
     void theReadOnlyEndpointOfAProxyNeedsAReader(String role, String setting, boolean stops) {
         String zone = role.equals("writer") ? "a" : "b";
         RunResult result = Told.run(
@@ -192,6 +195,7 @@ class RdsBehaviourTest {
                 "self-managed",
                 "active-active-lww"
             })
+    @Tag("slow")
     void onlyAStatedBackupPlanIsBilled(String architecture) {
         String regions = architecture.contains("single") ? "[us-east-1]" : "[us-east-1, us-east-2]";
         String topology = "topology={architecture: " + architecture + ", regions: " + regions + "}";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.report.RunResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,6 +27,7 @@ class RdsStandbyTest {
         "'crash: {role: writer}', reader, dns",
         "'for: 30s, zone-outage: us-east-1a', reader, wrapper"
     })
+    @Tag("slow")
     void readsAreDownAsLongAsWrites(String fault, String reads, String driver) {
         RunResult result = Told.run(
                 INSTANCE,

@@ -58,6 +58,7 @@ class RecoveryParametersTest {
 
     @ParameterizedTest
     @CsvSource({"30ms..60ms, 0.03, 0.11", "200ms..210ms, 0.2, 0.27", "500ms..510ms, 0.5, 0.57"})
+    @Tag("slow")
     void aLeaderThatDiedIsMissedForAnElectionTimeout(String timeout, double shortest, double longest) {
         RunResult result = safe(run(
                 ONE_REGION,

@@ -22,6 +22,7 @@ class SlowLinksTest {
 
     /** Its standbys do not hear the leader, but all others do. Without the pre-vote, they stand in vain, ever more rarely. */
     @Test
+    @Tag("slow")
     void aStandbyThatIsCutOffFromTheLeaderAloneGetsPatient() {
         RunResult result = safe(run(
                 ONE_REGION,

@@ -39,6 +39,7 @@ class VerdictEvidenceTest {
     }
 
     @Test
+    @Tag("slow")
     void aRunWithoutExpectationsDoesNotPass() {
         RunResult result = twoRegions(
                 "duration=25s",
@@ -91,6 +92,7 @@ class VerdictEvidenceTest {
     }
 
     @Test
+    @Tag("slow")
     void connectionsThatFailDuringAnOutageBelongToItsCause() {
         RunResult result = duringZoneOutage("for: 2s, " + LOAD, "seed=1");
         assertThat(rto(fault(result, "zone"), "us-east-1", "connect").seconds()).isGreaterThan(10);
@@ -99,6 +101,7 @@ class VerdictEvidenceTest {
 
     /** With the first seed, ten connection attempts reach the old address just before service returns. */
     @Test
+    @Tag("slow")
     void theSeedDoesNotMakeAHarmlessFaultProlongAnOutage() {
         List<Long> seeds = new ArrayList<>(List.of(5765646870572033188L));
         LongStream.range(0, 10).forEach(seeds::add);
@@ -267,12 +270,14 @@ class VerdictEvidenceTest {
     }
 
     @Test
+    @Tag("slow")
     void theTimerThatFiredIsNamed() {
         assertThat(detectionTimer("3s")).isEqualTo("membership.detect");
         assertThat(detectionTimer("20s")).isEqualTo("adjudicator.takeover-timeout");
     }
 
     @Test
+    @Tag("slow")
     void failedCandidaciesInAnIsolatedRegionDoNotEndDetection() {
         RunResult result = twoRegions(
                 "duration=16s",

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class VerificationTest {
@@ -21,6 +22,7 @@ class VerificationTest {
     private static final LongUnaryOperator HONEST = number -> number * 10;
 
     @Test
+    @Tag("slow")
     void runsThatAgreeHaveNoDifference() {
         Verification verification = Verification.of(events(200_000, HONEST), events(200_000, HONEST));
         assertThat(verification.difference()).isEmpty();

@@ -12,6 +12,7 @@ import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +75,7 @@ class ScenarioSpellingTest {
             rto(us-east-2, write) < | RTO(US-EAST-2, Write)<
             15s                     | 15 seconds
             """)
+    @Tag("slow")
     void anotherSpellingGivesTheSameScenario(String clean, String other) throws InvalidScenario {
         assertSame(text -> text.replace(clean, other));
     }
@@ -115,6 +117,7 @@ class ScenarioSpellingTest {
             dsqlsim: 1       | "\\e[31m": 1\\ndsqlsim: 1 | unknown field '<U+001B>[31m'
             expect:          | ---\\nexpect:  | expected one scenario in a file
             """)
+    @Tag("slow")
     void oneBadValueIsOneProblem(String right, String wrong, String cause) {
         assertThat(problems(CLEAN.replace(right, wrong.replace("\\n", "\n"))))
                 .singleElement()
@@ -123,6 +126,7 @@ class ScenarioSpellingTest {
     }
 
     @Test
+    @Tag("slow")
     void aFaultKindWithoutAValueIsRefusedUnlessAllItsFieldsHaveDefaults() {
         for (FaultKind kind : Faults.all()) {
             List<String> problems = problems(Scenarios.SHORT + "faults:\n  - at: 1s\n    " + kind.name() + ":\n");

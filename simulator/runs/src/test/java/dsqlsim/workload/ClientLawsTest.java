@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Laws that hold for all clients together. */
@@ -54,6 +55,7 @@ class ClientLawsTest {
 
     /** Whatever the database does, everything that begins ends exactly once, and is let go. */
     @Property(tries = 60)
+    @Tag("slow")
     void everythingEndsExactlyOnce(@ForAll long seed) {
         Laboratory laboratory = new Laboratory(seed);
         laboratory.gateway.connectNanos = 5 * MS;

@@ -17,6 +17,7 @@ import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.scenario.Architectures;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An assessment tests every part of a file, or names the part that it leaves out. */
@@ -54,6 +55,7 @@ class AssessmentCoverageTest {
 
     /** Background work, such as probes, can dominate a run that lasts as long as a restore. */
     @Test
+    @Tag("slow")
     void aRestoreTakesFewEvents() {
         SystemFile system = Assessments.system("""
                 dsqlsim: 1
@@ -99,6 +101,7 @@ class AssessmentCoverageTest {
     }
 
     @Test
+    @Tag("slow")
     void aSlowChangeOfAddressIsFixedWithoutAMigration() {
         SystemFile system = Assessments.system(
                 Assessments.resource("one-server"),

@@ -6,10 +6,12 @@ import dsqlsim.assess.advice.Assessments;
 import dsqlsim.assess.matrix.RowTrial;
 import dsqlsim.assess.matrix.SystemFile;
 import dsqlsim.report.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RandomFaultRowTest {
     @Test
+    @Tag("slow")
     void aSeedWithoutAnOccurrenceDoesNotDecideTheRow() {
         for (int seed = 1; seed <= 8; seed++) {
             SystemFile system = Assessments.system("""

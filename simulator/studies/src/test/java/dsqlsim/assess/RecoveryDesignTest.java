@@ -10,6 +10,7 @@ import dsqlsim.assess.matrix.FailureTarget;
 import dsqlsim.assess.matrix.SystemFile;
 import dsqlsim.report.AssessmentResult.DesignPart;
 import dsqlsim.scenario.parse.Library;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,7 @@ class RecoveryDesignTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rds.multi-az-instance=on", "aurora.standby-reads=off"})
+    @Tag("slow")
     void theDrillsOfAnRdsInstanceAreThoseOfRds(String setting) {
         SystemFile system = Assessments.system(Assessments.resource("no-copy"), setting);
         for (FailureRow row : system.failures()) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class RunDiffTest {
     @Test
+    @Tag("slow")
     void aTwinIsAskedTheSameAndFaresTheSameUntilTheFault() throws InterruptedException {
         RunDiff difference = twin(Tiny.scenario(), "crash", 1);
         assertThat(difference.second().run().workloadFingerprint())
@@ -32,6 +33,7 @@ class RunDiffTest {
     }
 
     @Test
+    @Tag("slow")
     void repeatedRunsWithAFaultShowAvailabilityByTime() throws InterruptedException {
         RunResult repeated = twin(Tiny.scenario(), "crash", 2).first();
         assertThat(TerminalReport.render(RunReport.brief(repeated, List.of()), false, 100))
@@ -40,6 +42,7 @@ class RunDiffTest {
     }
 
     @Test
+    @Tag("slow")
     void everyTransactionIsCountedOnce() throws InterruptedException {
         TransactionChanges changes = twin(Tiny.scenario(), "crash", 1).diff().transactions();
         assertThat(changes.gaveUp()
@@ -54,6 +57,7 @@ class RunDiffTest {
 
     /** Another fault's draws do not depend on the one that is left out. */
     @Test
+    @Tag("slow")
     void otherFaultsDrawTheSame() throws InterruptedException {
         Scenario impaired = Tiny.scenario(
                 "faults.crash={id: crash, at: 2s, for: 100ms, impair: {between: [[us-east-1], [us-east-2]], delay: 0ms,"
@@ -64,6 +68,7 @@ class RunDiffTest {
     }
 
     @Test
+    @Tag("slow")
     void surgesAreOfferedInOneAlone() throws InterruptedException {
         TransactionChanges changes = twin(Tiny.scenario(), "storm", 1).diff().transactions();
         assertThat(changes.onlyA()).isPositive();

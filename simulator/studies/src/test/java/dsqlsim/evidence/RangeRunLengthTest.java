@@ -10,6 +10,7 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The runs of a range end early, and still give the downtime of a long run. */
@@ -33,6 +34,7 @@ class RangeRunLengthTest {
     }
 
     @Test
+    @Tag("slow")
     void aSlowClientEndsOnceItHasRecovered() throws InvalidScenario {
         RunRequest request = RunRequest.recovery(ScaleModel.NONE);
         for (String slow : List.of("network.client-delay=200ms", "workload.0.transactions.work=2s")) {
@@ -43,6 +45,7 @@ class RangeRunLengthTest {
     }
 
     @Test
+    @Tag("slow")
     void onlyAVerdictWaitsForAnAlarmThatWasNotRaised() throws InvalidScenario {
         String alarm = "monitoring=[{region: us-east-2, watches: us-east-1, probe: control-plane, every: 2m,"
                 + " alarm: {period: 5m, breaching: 2 of 2}, action: {failover: {to: us-east-2}}}]";

@@ -49,6 +49,7 @@ class ShareTestTest {
     }
 
     @Test
+    @Tag("slow")
     void aFailureThatMissesInAFifthOfItsRunsAlmostNeverPasses() {
         assertThat(passing(0.2, false)).isLessThan(0.02);
         assertThat(passing(0.2, true)).isLessThan(0.002);

@@ -9,6 +9,7 @@ import dsqlsim.vocabulary.EventTypes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,6 +22,7 @@ class LeadershipReturnTest {
         "farthest-peer-returns, leader, 1",
         "lagging-peer-returns, leader, 0",
     })
+    @Tag("slow")
     void leadershipReturnsToAReplicaThatKeepsUp(String name, String head, long transfers) throws Exception {
         Draft draft = Draft.of(Files.readString(Path.of("src/test/resources/dsqlsim/mechanisms", name + ".yaml")));
         draft.block("settings").put("journal.head", head);

@@ -62,6 +62,7 @@ class DsqlsimTest {
     }
 
     @Test
+    @Tag("slow")
     void aFaultThatWasNotTestedHasNoMetric() {
         String idle = "{id: idle, at: 2s, for: 1s, impair: {isolate: us-east-1a}}";
         assertThatThrownBy(() -> SMALL.set("faults", "[" + idle + "]").run().metric("rto"))
@@ -145,6 +146,7 @@ class DsqlsimTest {
     }
 
     @Test
+    @Tag("slow")
     void whatTheCommandLineCallsMissedPassesNoAssertion() {
         RunOutcome outcome = SMALL.set("objectives", "{zone: {rto: 1ms, rpo: 0s}, infrastructure: {rto: 1ms, rpo: 0s}}")
                 .with("{id: dark, at: 2s, for: 1500ms, crash: {role: adjudicator}}")
@@ -157,6 +159,7 @@ class DsqlsimTest {
     }
 
     @Test
+    @Tag("slow")
     void aSettingWithoutEffectIsPrintedOnceAlthoughTheTestPasses() {
         Dsqlsim system = SMALL.set("rds.promotion-time", "150s").set("objectives", "{zone: {rto: 1m}}");
         ByteArrayOutputStream printed = new ByteArrayOutputStream();

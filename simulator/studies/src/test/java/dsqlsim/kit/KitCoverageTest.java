@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Random;
 import net.jqwik.api.Example;
 import net.jqwik.api.Shrinkable;
+import net.jqwik.api.Tag;
 
 /** The kit does not let a test pass without checking anything. */
 class KitCoverageTest {
@@ -25,6 +26,7 @@ class KitCoverageTest {
     }
 
     @Example
+    @Tag("slow")
     void generatedFaultsIncludeTheLossOfARegion() {
         String loss = AnyScenario.fault().generator(1_000).stream(new Random(1))
                 .map(Shrinkable::value)

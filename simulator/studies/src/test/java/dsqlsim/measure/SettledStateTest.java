@@ -72,6 +72,7 @@ class SettledStateTest {
     }
 
     @Test
+    @Tag("slow")
     void expectationsSeeTheSameStateAsTheReport() {
         Dsqlsim scenario = regionLoss(20, "arrivals: 100/s, keys: {space: 1000}", "at: 5s");
         List<String> lines = List.of(
@@ -158,6 +159,7 @@ class SettledStateTest {
     }
 
     @Test
+    @Tag("slow")
     void theTimeBeforeADrainIsNoSettledState() {
         Dsqlsim scenario = regionLoss(15, "arrivals: 20/s", "at: 5s")
                 .set("faults", "[{id: dark, at: 5s, impair: {isolate: [us-east-2], loss: 8%}}]")
@@ -169,6 +171,7 @@ class SettledStateTest {
     }
 
     @Test
+    @Tag("slow")
     void aRunThatEndsTooEarlyPassesNothing() {
         Dsqlsim scenario = regionLoss(13, "arrivals: 50/s", "at: 5s");
         unsettled(scenario, SettledStatus.TOO_SHORT);
@@ -177,6 +180,7 @@ class SettledStateTest {
     }
 
     @Test
+    @Tag("slow")
     void aFaultThatIsRepairedEarlyShowsTheStateAfterIt() {
         SettledState state =
                 state(unsettled(regionLoss(20, "arrivals: 50/s", "at: 5s, for: 1s"), SettledStatus.REPAIRED));

@@ -10,6 +10,7 @@ import dsqlsim.report.PassStatus;
 import dsqlsim.run.play.Options;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,6 +18,7 @@ class RestoreVerdictTest {
     /** The run ends 20 s after the mistake, and the RTO objective is 60 s. */
     @ParameterizedTest
     @CsvSource({"20s, PASS", "100s, FAIL"})
+    @Tag("slow")
     void aRestoreThatOutlastsTheScenarioDecidesTheComparison(String restoreTime, PassStatus status) throws Exception {
         Scenario scenario = RestoreRuns.scenario(
                 "aurora-multi-az",

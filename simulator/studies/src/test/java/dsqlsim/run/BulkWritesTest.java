@@ -39,6 +39,7 @@ class BulkWritesTest {
     /** https://marc-bowes.com/dsql-how-to-spend-a-dollar.html: 12,500 batches in 13 minutes. No parameter is taken from that report. */
     @ParameterizedTest
     @ValueSource(strings = {"{inserts: 1000}", "{steps: [{insert: test, batch: 1000}]}"})
+    @Tag("slow")
     void tenConnectionsInsertSixteenBatchesASecond(String transaction) {
         RunResult result = run(DSQL, "", "clients: 10, transactions: " + transaction);
         assertThat(result.metrics().get("abort-rate")).isZero();
@@ -85,6 +86,7 @@ class BulkWritesTest {
     }
 
     @Test
+    @Tag("slow")
     void partitionsAddCapacity() {
         RunResult result = run(DSQL + ", partitions: 3", "", "clients: 10, transactions: {inserts: 1000}");
         assertThat(result.metrics().get("throughput")).isCloseTo(60, withinPercentage(5));
@@ -92,6 +94,7 @@ class BulkWritesTest {
 
     @ParameterizedTest
     @CsvSource({"dsql-single-region, 27", "aurora-multi-az, 10", "self-managed, 10"})
+    @Tag("slow")
     void eachRowBeyondTheThresholdTakesTime(String architecture, double microsPerRow) {
         String topology = "architecture: " + architecture;
         String workload = "clients: {count: 1, think: 200ms}, transactions: {inserts: %d}";
@@ -103,6 +106,7 @@ class BulkWritesTest {
     }
 
     @Test
+    @Tag("slow")
     void smallTransactionsAreUnaffected() {
         String workload = "clients: 2, transactions: {reads: 10, writes: 20}";
         assertThat(run(DSQL, "", workload).workloads())
@@ -110,6 +114,7 @@ class BulkWritesTest {
     }
 
     @Test
+    @Tag("slow")
     void readsOfALargeStatementAreNotResent() {
         String workload = "clients: 10, transactions: {writes: 1000}, keys: {table: keyed}";
         assertThat(run(DSQL, "", workload).workloads())

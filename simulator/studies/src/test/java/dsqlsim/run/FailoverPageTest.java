@@ -87,6 +87,7 @@ class FailoverPageTest {
     }
 
     @Test
+    @Tag("slow")
     void anOpenOutageHasItsBar() {
         assertThat(page(20, DSQL, "arrivals: 10/s", "region-outage: us-east-1"))
                 .containsPattern("Downtime so far[^<]*<span class=\"bar\"");
@@ -107,6 +108,7 @@ class FailoverPageTest {
     }
 
     @Test
+    @Tag("slow")
     void aLossyLinkIsVisible() {
         String page = HtmlReport.render(
                 Dsqlsim.scenario("lossy-peer").set("duration", "28s").run().result());
@@ -115,6 +117,7 @@ class FailoverPageTest {
     }
 
     @Test
+    @Tag("slow")
     void theWriterMovesToAnotherZone() {
         for (String architecture : List.of("aurora-multi-az", "self-managed")) {
             List<String> scenes = scenes(

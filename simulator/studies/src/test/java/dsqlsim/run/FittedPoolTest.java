@@ -141,6 +141,7 @@ class FittedPoolTest {
     }
 
     @Test
+    @Tag("slow")
     void theNeedOfASaturatedPoolIncludesTheTimeToConnect() throws InvalidScenario {
         RunResult result = run(scenario(
                 "arrivals: 40/s, routing: {home: us-east-2}, connections: {max-age: 0s, pool: 2}, transactions: {reads: 1}",

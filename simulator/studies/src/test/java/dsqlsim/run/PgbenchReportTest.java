@@ -97,6 +97,7 @@ class PgbenchReportTest {
 
     /** The point read took 3.01 ms in github.com/dumanshu/db-bench. */
     @Test
+    @Tag("slow")
     void thePathToTheQueryProcessorCountsOnceAndOnlyOnDsql() {
         String trivial = "workload: [{clients: 1, autocommit: true, transactions: {steps: [{read: none}]}}]";
         String read = "workload: [{clients: 4, autocommit: true, transactions: {reads: 1}}]";
@@ -110,6 +111,7 @@ class PgbenchReportTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"dsql-single-region", "self-managed", "active-active-lww"})
+    @Tag("slow")
     void aTrivialQueryTakesTheMeasuredTime(String architecture) {
         String trivial = "workload: [{clients: 1, autocommit: true, transactions: {steps: [{read: none}]}}]";
         String oneZone = "network.local: 0.1ms, network.zone: 0.1ms, ";

@@ -55,6 +55,7 @@ class SchemaChangeTest {
     }
 
     @Test
+    @Tag("slow")
     void anIdleSessionIsRefusedMinutesLaterAndANewOneIsNot() {
         RunResult result = run(
                 ONE_REGION,
@@ -92,6 +93,7 @@ class SchemaChangeTest {
     /** The other nine connections are still out of date when the first client retries. */
     @ParameterizedTest
     @ValueSource(strings = {"retry: {attempts: 2}", "client: hikaricp, retry: {attempts: 2, errors: conflicts}"})
+    @Tag("slow")
     void aRetryInAPoolSucceeds(String client) {
         RunResult result = run(
                 ONE_REGION,
@@ -117,6 +119,7 @@ class SchemaChangeTest {
     }
 
     @Test
+    @Tag("slow")
     void aShareOfTheSessionsRebasesSilently() {
         RunResult result = run(
                 ONE_REGION,
@@ -128,6 +131,7 @@ class SchemaChangeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"share: 100%, per: commit", "share: 50%"})
+    @Tag("slow")
     void injectedErrorsStillHitCommitsInTheirWindow(String fields) {
         RunResult result = run(
                 ONE_REGION,

@@ -67,6 +67,7 @@ class ImpactRunsTest {
         "an end that is the present value, network.client-delay, 2",
         "a limit that the run reads, engine.max-connections, 3"
     })
+    @Tag("slow")
     void onlyAnEndThatTheBaselineCanNoticeIsRun(String kind, String prefix, int runs) throws Exception {
         Scenario scenario = read("aurora.dns-ttl=1s");
         Impact impact = new ImpactStudy(scenario, 1, 1, METRICS, OPTIONS).run(prefix, 1, null);

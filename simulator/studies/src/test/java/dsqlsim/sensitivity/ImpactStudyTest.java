@@ -31,6 +31,7 @@ class ImpactStudyTest {
 
     /** The same draws everywhere: an entry that has no say in something changes nothing of it at all. */
     @Test
+    @Tag("slow")
     void whatHasNoSayHasNoSwing() throws InterruptedException {
         Impact impact = study("membership.stable-time", 1);
         assertThat(impact.metrics().get(0).entries())

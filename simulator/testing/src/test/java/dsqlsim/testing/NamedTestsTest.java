@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ class NamedTestsTest {
         "#fails, 1, 'planted failure'",
         "#absent, 3, '0 passed, 0 failed, 0 skipped'"
     })
+    @Tag("slow")
     void theStatusSaysWhetherTheNamedTestsRanAndPassed(String method, int status, String output) {
         StringWriter printed = new StringWriter();
         assertThat(NamedTests.run(List.of(Sample.class.getName() + method), new PrintWriter(printed)))

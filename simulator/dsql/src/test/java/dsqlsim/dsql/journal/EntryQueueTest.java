@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class EntryQueueTest {
@@ -52,6 +53,7 @@ class EntryQueueTest {
     }
 
     @Property(tries = 60)
+    @Tag("slow")
     void copiesGoTheirOwnWays(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         List<EntryQueue> queues = new ArrayList<>(List.of(new EntryQueue()));

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LogTest {
@@ -94,6 +95,7 @@ class LogTest {
     }
 
     @Test
+    @Tag("slow")
     void aRunThroughManyEntriesKeepsOnlyItsWindow() {
         Log log = new Log();
         for (int n = 1; n <= 100_000; n++) {

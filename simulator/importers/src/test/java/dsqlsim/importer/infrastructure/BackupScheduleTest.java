@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ class BackupScheduleTest {
             rate(1 hour)              | 1
             rate(2 days)              | 48
             """)
+    @Tag("slow")
     void theIntervalIsTheLongestGap(String schedule, long hours) {
         assertThat(gap(schedule, "UTC")).isEqualTo(hours * 60);
     }
@@ -65,6 +67,7 @@ class BackupScheduleTest {
 
     /** The oracle works on a circle of 24 hours: it drops overlapped jobs, and tries each hour as the start of a gap. */
     @Test
+    @Tag("slow")
     void combinedDailyRulesAgreeWithAnHourByHourCount() {
         Random random = new Random(1);
         for (int i = 0; i < 15; i++) {

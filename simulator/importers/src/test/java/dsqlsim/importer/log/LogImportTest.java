@@ -118,6 +118,7 @@ class LogImportTest {
     }
 
     @Test
+    @Tag("slow")
     void aHotRowThatMovesStaysHot() throws InvalidScenario {
         for (int i = 0; i < 1000; i++) {
             log.next().run(UPDATE, i / 100);
@@ -241,6 +242,7 @@ class LogImportTest {
     }
 
     @Test
+    @Tag("slow")
     void keysAreSortedOnlyIfTheApplicationSortsThem() throws InvalidScenario {
         SampleLog unsorted = new SampleLog();
         for (int i = 0; i < 200; i++) {

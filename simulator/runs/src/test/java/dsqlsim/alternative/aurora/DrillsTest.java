@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.report.FaultResult;
 import java.util.DoubleSummaryStatistics;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The drills that users run on Aurora, seen by a probe that connects for each statement. */
@@ -76,12 +77,14 @@ class DrillsTest {
     }
 
     @Test
+    @Tag("slow")
     void theWaitForTheTtlCoversItsWholeRange() {
         assertThat(spreadOfOutages("random")).isGreaterThan(10.0);
         assertThat(spreadOfOutages("new")).isLessThan(1.0);
     }
 
     @Test
+    @Tag("slow")
     void aJavaPoolCachesTheFormerWriterWheneverTheFailoverComes() {
         for (int pool : new int[] {10, 300}) {
             for (int at : new int[] {12, 20, 72}) {
@@ -110,6 +113,7 @@ class DrillsTest {
     }
 
     @Test
+    @Tag("slow")
     void theWaitForTheTtlIsPartOfTheDnsPhase() {
         for (int seed = 1; seed <= 8; seed++) {
             FaultResult fault = Ran.of(seed, PROBE).fault("f");

@@ -3,6 +3,7 @@ package dsqlsim.alternative.aurora;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Results that follow from a rule of the service name that rule. */
@@ -14,6 +15,7 @@ class ExplainedStallsTest {
             """;
 
     @Test
+    @Tag("slow")
     void theRpoEndsWhereDbRpoBlockedCommits() {
         String text = """
                 duration: 200s

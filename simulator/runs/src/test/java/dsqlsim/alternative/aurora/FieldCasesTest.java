@@ -65,6 +65,7 @@ class FieldCasesTest {
     }
 
     @Test
+    @Tag("slow")
     void aFencedGlobalPrimaryIgnoresConnectionsUntilItIsRebuilt() {
         assertThat(oldAddressRto()).isBetween(127.0, 130.0);
         assertThat(Ran.of(OLD_ADDRESS)
@@ -146,6 +147,7 @@ class FieldCasesTest {
     }
 
     @Test
+    @Tag("slow")
     void anIdleTimeoutRemovesReadOnlyConnectionsOnlyFromAQuietPool() {
         String idle = "workload.app.connections.idle-timeout=10s";
         assertThat(Ran.of(DEMOTED, KEEP, idle).rto("swap", "us-east-1", "write"))

@@ -59,6 +59,7 @@ class MultiAzTest {
     }
 
     @Test
+    @Tag("slow")
     void ofSeveralReadersTheLowestTierIsPromotedAndOfEqualsTheLargest() {
         List<String> three = List.of("settings.aurora.readers=3", "settings.aurora.reader-sizes=rising");
         assertThat(Ran.of(WRITER_CRASH, three.toArray(String[]::new)).node("writer-promoted"))
@@ -96,6 +97,7 @@ class MultiAzTest {
     }
 
     @Test
+    @Tag("slow")
     void aSecondFaultDelaysAFailover() {
         double alone = Ran.of(WRITER_CRASH).at("writer-promoted");
         Ran both = Ran.of(WRITER_CRASH.replace(

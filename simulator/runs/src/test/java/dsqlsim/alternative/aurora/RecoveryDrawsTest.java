@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.vocabulary.EventTypes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -21,6 +22,7 @@ class RecoveryDrawsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
+    @Tag("slow")
     void aSlowerOperatorDelaysTheFailoverByTheSameTime(long seed) {
         assertThat(promotedAt(seed, 30) - promotedAt(seed, 15)).isCloseTo(15, within(0.5));
     }

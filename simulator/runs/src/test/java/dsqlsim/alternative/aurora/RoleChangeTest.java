@@ -2,6 +2,7 @@ package dsqlsim.alternative.aurora;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Promotions, demotions and the RPO limit, as AWS's documentation and public reports describe them. */
@@ -33,6 +34,7 @@ class RoleChangeTest {
     }
 
     @Test
+    @Tag("slow")
     void theRpoLimitHoldsWithoutAStreamAndStallsThePromotedRegion() {
         String text = GLOBAL + """
                 duration: 200s

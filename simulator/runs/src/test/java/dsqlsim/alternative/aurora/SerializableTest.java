@@ -3,6 +3,7 @@ package dsqlsim.alternative.aurora;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.SafetyResult.SafetyVerdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** PostgreSQL's serializable level: reads block no writer, and write skew is prevented by aborts. */
@@ -17,6 +18,7 @@ class SerializableTest {
             """;
 
     @Test
+    @Tag("slow")
     void writeSkewIsPreventedWithoutDeadlocks() {
         Ran repeatable = Ran.of(TEXT, "isolation=snapshot", "settings.engine.isolation=repeatable-read");
         assertThat(repeatable.safety("snapshot-isolation").toString()).contains("write-skew");

@@ -2,6 +2,7 @@ package dsqlsim.alternative.aurora;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Write forwarding: facts 3.4, G-07 and case F7. */
@@ -32,6 +33,7 @@ class WriteForwardingTest {
     }
 
     @Test
+    @Tag("slow")
     void eventualMissesOwnWritesSessionOthersAndGlobalNone() {
         assertThat(missed(OWN, "eventual")).isPositive();
         assertThat(missed(OWN, "session")).isZero();

@@ -6,6 +6,7 @@ import dsqlsim.measure.counts.Latency.Histogram;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.DoubleRange;
 import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.constraints.Size;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class HistogramTest {
     @Property(tries = 300)
+    @Tag("slow")
     void agreesWithHdrHistogram(
             @ForAll @Size(min = 1, max = 60) List<@LongRange(min = 0, max = 1L << 60) Long> values,
             @ForAll @DoubleRange(min = 0.1, max = 100) double percent) {

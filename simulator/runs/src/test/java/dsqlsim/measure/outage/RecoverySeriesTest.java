@@ -67,6 +67,7 @@ class RecoverySeriesTest {
     }
 
     @Test
+    @Tag("slow")
     void lastingSharesAgreeWithTheirDefinition() {
         SplittableRandom random = new SplittableRandom(8);
         long[] fault = {10_000 * MS};

@@ -8,6 +8,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,6 +22,7 @@ class CostTest {
     private static final int BYTES = 6_000;
 
     @Test
+    @Tag("slow")
     void aTransactionOfOneRowCostsSoManyEventsAndBytes() throws InvalidScenario {
         Scenario scenario = ScenarioReader.read("cost.yaml", """
                 dsqlsim: 1

@@ -12,6 +12,7 @@ import dsqlsim.yaml.YamlMap;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AdviceTest {
@@ -31,6 +32,7 @@ class AdviceTest {
     }
 
     @Test
+    @Tag("slow")
     void anAttainableObjectiveHoldsForEveryTargetOfItsRow() {
         SystemFile system = Assessments.system("""
                 dsqlsim: 1

@@ -36,6 +36,7 @@ class EverydayFailuresTest {
 
     @ParameterizedTest
     @CsvSource({"infrastructure, restart slow", "zone, ''", "region, failback", "application, surge migration"})
+    @Tag("slow")
     void anObjectiveJudgesOnlyTheRowsOfItsDisruption(String disruption, String judged) {
         SystemFile system = Assessments.system(GLOBAL, "objectives." + disruption + ".rto=5m");
 
@@ -50,6 +51,7 @@ class EverydayFailuresTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"restart", "slow", "failback", "surge", "migration"})
+    @Tag("slow")
     void aRowWithoutAnObjectiveIsMeasuredOnceAndNotJudged(String row) {
         SystemFile system = Assessments.system(GLOBAL);
         TargetTrial trial = Assessments.firstTarget(system, row);
@@ -70,6 +72,7 @@ class EverydayFailuresTest {
     }
 
     @Test
+    @Tag("slow")
     void aFailbackPassesOnlyIfServiceReturnsBeforeTheRegion() {
         String system = """
                 dsqlsim: 1

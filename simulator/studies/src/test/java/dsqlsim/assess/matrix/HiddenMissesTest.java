@@ -86,6 +86,7 @@ class HiddenMissesTest {
     }
 
     @Test
+    @Tag("slow")
     void riskWaitsForTheLagLimit() throws InterruptedException {
         RiskResult risk = risk(GLOBAL + LOAD.formatted("") + """
                 settings: {aurora-global.db-rpo: 10m}
@@ -118,6 +119,7 @@ class HiddenMissesTest {
     }
 
     @Test
+    @Tag("slow")
     void anOperatorWhoseTimeIsHalfStatedIsAssumed() {
         List<String> assumed = assumedFacts("""
                 dsqlsim: 1

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.assess.advice.Assessments;
 import dsqlsim.assess.matrix.CellMeasurement.ObjectivePart;
 import dsqlsim.report.AssessmentResult.FailureEffect;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SymptomTest {
@@ -18,6 +19,7 @@ class SymptomTest {
             """;
 
     @Test
+    @Tag("slow")
     void aSmallerShareOfFailuresIsNoImprovementIfItLastsFarLonger() {
         TargetTrial steady =
                 Assessments.firstTarget(Assessments.system(SYSTEM.formatted(70), Assessments.FEW_RUNS), "first");

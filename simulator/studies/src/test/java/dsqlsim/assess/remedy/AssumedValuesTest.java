@@ -119,6 +119,7 @@ class AssumedValuesTest {
     }
 
     @Test
+    @Tag("slow")
     void aMissThatAMeasuredTimerDecidesIsPlain() {
         for (String timer : List.of("rds.promotion-time=80s", "aurora.promotion-time=80s")) {
             assertThat(AssessmentWords.gist(assess(AssessmentStage.MATRIX, timer)))

@@ -60,6 +60,7 @@ class ServiceRowsTest {
     }
 
     @Test
+    @Tag("slow")
     void anApplicationInOnlyTheThirdZoneMissesTheZoneObjective() {
         SystemFile system = system(ONE_REGION, "zone: us-east-1c, application: {standby: none}", "zone: {rto: 2m}", "");
 
@@ -121,6 +122,7 @@ class ServiceRowsTest {
     }
 
     @Test
+    @Tag("slow")
     void aShallowProbeLetsTheStandbyStartBeforeTheDatabaseIsBack() {
         String pilotLight = "timeout: 2s, application: {standby: us-east-2, capacity: 0%, scale-up: 3m}";
         Symptom symptom = symptom(system(GLOBAL, pilotLight, "region: {rto: 250s}", ""), "region");
@@ -129,6 +131,7 @@ class ServiceRowsTest {
     }
 
     @Test
+    @Tag("slow")
     void anIsolatedApplicationNeedsAStandby() {
         Symptom symptom = symptom(system(GLOBAL, "application: {standby: none}", "region: {rto: 5m}", ""), "partition");
 
@@ -161,6 +164,7 @@ class ServiceRowsTest {
     }
 
     @Test
+    @Tag("slow")
     void aStoppedApplicationIsBackAfterItsTrafficSwitch() {
         SystemFile system = system(GLOBAL, "timeout: 2s, application: {standby: us-east-2}", "region: {rto: 60s}", "");
         Symptom symptom = symptom(system, "app-outage");
@@ -169,6 +173,7 @@ class ServiceRowsTest {
     }
 
     @Test
+    @Tag("slow")
     void aShorterKeepAliveMovesUsersAwayFromAFailedEndpoint() {
         String topology = "{architecture: active-active-lww, regions: [us-east-1, us-east-2]}";
         SystemFile system = system(topology, "timeout: 2s, application: {standby: us-east-2}", "region: {rto: 5m}", "");

@@ -34,6 +34,7 @@ class SystemFileTest {
     }
 
     @Test
+    @Tag("slow")
     void overridesInTheFileActLikeTheOptions() {
         String[] overrides = {
             "workload.web.arrivals=70/s",

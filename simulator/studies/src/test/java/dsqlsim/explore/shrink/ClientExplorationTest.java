@@ -37,6 +37,7 @@ class ClientExplorationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"dsql-multi-region", "aurora-multi-az"})
+    @Tag("slow")
     void generatedScenariosAreValidAndUseEveryKey(String architecture) throws InvalidScenario {
         ScenarioGenerator random = new ScenarioGenerator(
                 new Request(5, 1, 0, Budget.ANY, PlantedBug.NONE, null, architecture, false, false, 1));
@@ -67,6 +68,7 @@ class ClientExplorationTest {
     }
 
     @Test
+    @Tag("slow")
     void aStalledDatabaseIsAViolationWithSuchAClientToo() throws InvalidScenario {
         String text = WAITING.replace("zone-outage: us-east-1a", "crash: {role: storage, zone: us-east-1a}")
                         .replace("connections: {pool: 1}", "timeout: 500ms")

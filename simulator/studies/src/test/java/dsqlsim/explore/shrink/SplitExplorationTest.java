@@ -81,6 +81,7 @@ class SplitExplorationTest {
     }
 
     @Test
+    @Tag("slow")
     void shrinkingRemovesNeedlessSplitsAndAutomaticSizes() throws Exception {
         String text = SPLITS.replace("shards: 1, partitions: 1", "shards: auto, partitions: auto, cluster: new")
                         .replace("duration: 6s", "duration: 2s")

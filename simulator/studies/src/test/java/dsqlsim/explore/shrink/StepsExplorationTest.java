@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -34,6 +35,7 @@ class StepsExplorationTest {
     }
 
     @Test
+    @Tag("slow")
     void generatedScenariosAreValidAndUseEveryVerb() throws InvalidScenario {
         List<String> texts = withSteps(120);
         for (String text : texts) {
@@ -45,6 +47,7 @@ class StepsExplorationTest {
     }
 
     @Test
+    @Tag("slow")
     void aRecordedScheduleOffersTheSameTransactions() throws InvalidScenario {
         for (String text : withSteps(16)) {
             Draft generated = Draft.of(text).put("duration", "3s");
@@ -81,12 +84,14 @@ class StepsExplorationTest {
 
     @ParameterizedTest
     @EnumSource(value = PlantedBug.class, names = "ENGINE_.*", mode = EnumSource.Mode.MATCH_ALL)
+    @Tag("slow")
     void findsEachBugOfTheLockingEngine(PlantedBug bug) throws InterruptedException {
         Request request = new Request(1, RUNS, 0, Budget.ANY, bug, null, null, true, false, 1);
         assertThat(ExplorationTest.explore(request).findings()).isNotEmpty();
     }
 
     @Test
+    @Tag("slow")
     void aViolationShrinksToAFewStepsWithConstantKeys() throws InvalidScenario {
         String text = """
                 dsqlsim: 1

@@ -32,6 +32,7 @@ class ThreePeersTest {
         "needed-link, 1, 1",
         "second-peer-lost, 2, 1",
     })
+    @Tag("slow")
     void membershipChangesOnlyWhenNeeded(String name, long evictions, long readmissions) throws Exception {
         CheckedRun.Result result = CheckedRun.run(scenario(name), Budget.ANY);
 
@@ -43,6 +44,7 @@ class ThreePeersTest {
     }
 
     @Test
+    @Tag("slow")
     void theFarthestPeerGetsItsShardBackUnderLoad() throws Exception {
         Draft draft = Draft.of(scenario("needed-link")).put("duration", "11s");
         draft.set("topology.shards=1");

@@ -16,6 +16,7 @@ import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.workload.Clients;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ScaleModelTest {
@@ -86,6 +87,7 @@ class ScaleModelTest {
     }
 
     @Test
+    @Tag("slow")
     void costsReferToTheRealLoad() throws InvalidScenario {
         Scenario scenario = read("""
                 duration: 10s
@@ -131,6 +133,7 @@ class ScaleModelTest {
 
     /** The standby misses about 15 MiB of the real log, so its agent must not promote it. */
     @Test
+    @Tag("slow")
     void theLagLimitOfAStandbyShrinksWithTheLoad() throws InvalidScenario {
         Scenario scenario = read("""
                 duration: 120s
