@@ -129,6 +129,25 @@ final class AssessmentJob {
         return folder != null && AssessmentFolder.isFinished(folder, request);
     }
 
+    /**
+     * Has another process check and do long requests, and returns its exit status. The checks take seconds, and would otherwise run twice.
+     * A folder can hold finished work, and an alternative may not fit, so {@link #prepare} decides those cases after the checks.
+     */
+    static OptionalInt handOnUnchecked(JobOptions given, List<AssessmentRequest> requests, @Nullable Path folder)
+            throws InterruptedException {
+        if (!LongRun.canHandOn()
+                || given.workers != null
+                || (folder != null && Files.exists(folder))
+                || !requests.get(0).alternatives().isEmpty()) {
+            return OptionalInt.empty();
+        }
+        double seconds = requests.stream()
+                .map(AssessmentRequest::withOnlyOwnRows)
+                .mapToDouble(Assessor::estimatedSeconds)
+                .sum();
+        return LongRun.handOn(given.spec, seconds, requests.get(0).until() != AssessmentStage.MATRIX);
+    }
+
     /** Has another process do the unfinished jobs if they are long, and returns its exit status. */
     static OptionalInt prepare(JobOptions given, List<AssessmentJob> jobs) throws InterruptedException {
         List<AssessmentRequest> open = jobs.stream()

@@ -46,6 +46,19 @@ final class LongRun {
         return handOn(isLong(scenarios), arguments);
     }
 
+    /** Returns true if the launcher has left the choice of the compiler to this process. */
+    static boolean canHandOn() {
+        return System.getProperty(LAUNCHER) != null;
+    }
+
+    /** Does only the first step of {@link #prepare}, so it prints nothing. */
+    static OptionalInt handOn(CommandSpec spec, double cpuSeconds, boolean searchesRemedies)
+            throws InterruptedException {
+        return handOn(
+                (searchesRemedies ? REMEDY_FACTOR : 1) * cpuSeconds >= OPTIMISING_SECONDS,
+                spec.commandLine().getParseResult().originalArgs());
+    }
+
     /**
      * Prepares a command whose work is estimated in CPU seconds. It has another process do long work, and returns its exit status. Otherwise
      * it prints the expected time if that can exceed a minute.
@@ -55,9 +68,7 @@ final class LongRun {
     static OptionalInt prepare(CommandSpec spec, ScenarioOptions options, double cpuSeconds, boolean searchesRemedies)
             throws InterruptedException {
         double factor = searchesRemedies ? REMEDY_FACTOR : 1;
-        OptionalInt status = handOn(
-                factor * cpuSeconds >= OPTIMISING_SECONDS,
-                spec.commandLine().getParseResult().originalArgs());
+        OptionalInt status = handOn(spec, cpuSeconds, searchesRemedies);
         double seconds =
                 cpuSeconds / Math.min(options.threads(), Runtime.getRuntime().availableProcessors());
         if (status.isEmpty() && !options.quiet() && factor * seconds > 60) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.Library;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,6 +52,34 @@ class LongRunTest {
                 .isTrue();
         assertThat(LongRun.isLong(regionLoss("duration=1h", quiet, "expect=[]", "adjudicator.promise-interval=0ms")))
                 .isFalse();
+    }
+
+    /** The checks would refuse all three commands. Before the checks, the estimate must accept their inputs. */
+    @Test
+    @Tag("slow")
+    @DisabledOnOs(OS.WINDOWS)
+    void aLongAssessmentIsHandedOnBeforeItsChecks(@TempDir Path folder) throws Exception {
+        Path scheduled = Files.writeString(folder.resolve("scheduled.yaml"), """
+                dsqlsim: 1
+                duration: 1s
+                topology: {architecture: dsql-single-region, regions: [us-east-1]}
+                workload: [{name: app, schedule: [{at: 10ms, writes: [0]}]}]
+                """);
+        System.setProperty(
+                "dsqlsim.launcher",
+                Files.writeString(folder.resolve("launcher"), "exit 9").toString());
+        try {
+            assertThat(status("assess", "shop", "shop", "--until", "end")).isEqualTo(9);
+            assertThat(status("assess", "shop", "--only", "no-such-row")).isIn(2, 9);
+            assertThat(status("assess", scheduled.toString())).isIn(2, 9);
+        } finally {
+            System.clearProperty("dsqlsim.launcher");
+        }
+    }
+
+    private static int status(String... arguments) {
+        PrintWriter unused = new PrintWriter(new StringWriter());
+        return Main.commandLine(unused, unused).execute(arguments);
     }
 
     @Test
