@@ -3,6 +3,7 @@ package dsqlsim.answers;
 import static dsqlsim.answers.UserSystem.FAULT_AT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dsqlsim.answers.LoggedRun.LoggedRequest;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.PassStatus;
@@ -35,11 +36,18 @@ class LogBoundsRtoTest implements AnswerProperty {
     @Test
     @Tag("campaign")
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(24, 1000, 10_000)));
+        checkAll(UserSystem.sequence(Campaign.size(24, 1000, 10_000)).stream()
+                .skip(Campaign.size(0, SharedRunsTest.SYSTEMS, 0))
+                .toList());
     }
 
     @Override
     public void check(UserSystem system) throws Exception {
+        checkedRun(system);
+    }
+
+    @CanIgnoreReturnValue
+    static LoggedRun checkedRun(UserSystem system) throws Exception {
         int objective = system.choices.between(2, 20);
         LoggedRun run = new LoggedRun(system.withFault() + UserSystem.objectives("rto: " + objective + "s"));
         List<FaultResult> faults = run.result.faults();
@@ -65,6 +73,7 @@ class LogBoundsRtoTest implements AnswerProperty {
         for (FaultResult each : faults) {
             assertThat(LoggedRun.rto(each.rto())).as("RTO").isLessThanOrEqualTo(most);
         }
+        return run;
     }
 
     /** Returns the downtime that the log allows at most; infinite unless it shows that service is back. */

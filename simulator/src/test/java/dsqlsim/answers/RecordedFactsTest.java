@@ -28,16 +28,20 @@ class RecordedFactsTest implements AnswerProperty {
     @Tag("campaign")
     void holds() throws Exception {
         try {
-            checkAll(UserSystem.sequence(Integer.getInteger("dsqlsim.facts.systems", Campaign.size(3, 300, 3000))));
+            checkAll(UserSystem.sequence(Integer.getInteger("dsqlsim.facts.systems", Campaign.size(3, 3, 3000))));
         } finally {
             System.out.println("Compared facts: " + compared);
         }
     }
 
-    /** The second run has a permanent fault, so that recoveries and lost quorums are common. */
     @Override
     public void check(UserSystem system) throws Exception {
         new RecordedFacts(new LoggedRun(system.withFault()), compared).check();
+        new RecordedFacts(withPermanentFault(system), compared).check();
+    }
+
+    /** With a permanent fault, recoveries and lost quorums are common. */
+    static LoggedRun withPermanentFault(UserSystem system) throws Exception {
         String faults = system.faults()
                         .another(
                                 "first",
@@ -51,7 +55,7 @@ class RecordedFactsTest implements AnswerProperty {
                         .replaceFirst(", for: \\w+", "")
                 + system.choices.any(
                         "", "", "  - {id: second, at: 40s, for: 20s, zone-outage: " + UserSystem.HOME + "c}\n");
-        new RecordedFacts(new LoggedRun(system.withoutFaults() + "faults:\n" + faults), compared).check();
+        return new LoggedRun(system.withoutFaults() + "faults:\n" + faults);
     }
 
     @ParameterizedTest

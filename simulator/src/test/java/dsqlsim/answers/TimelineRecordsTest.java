@@ -35,7 +35,7 @@ class TimelineRecordsTest implements AnswerProperty {
     @Test
     @Tag("campaign")
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(6, 300, 3000)));
+        checkAll(UserSystem.sequence(Campaign.size(6, 6, 3000)));
     }
 
     @Test
@@ -52,17 +52,20 @@ class TimelineRecordsTest implements AnswerProperty {
 
     @Override
     public void check(UserSystem system) throws Exception {
-        int at = 1000 * UserSystem.FAULT_AT + system.choices.between(0, 25_000);
-        String repeated = system.choices.any(
-                "", "  - {id: flap, at: 50s, for: 1s, every: 7s, count: 5, crash: {zone: " + UserSystem.HOME + "b}}\n");
         check(new LoggedRun(system.withFault()
-                        + system.faults().another("second", at)
-                        + repeated
+                        + laterFaults(system)
                         + UserSystem.objectives("rto: " + system.choices.any("5s", "5m")))
                 .result);
     }
 
-    private static void check(RunResult result) {
+    static String laterFaults(UserSystem system) {
+        int at = 1000 * UserSystem.FAULT_AT + system.choices.between(0, 25_000);
+        String repeated = system.choices.any(
+                "", "  - {id: flap, at: 50s, for: 1s, every: 7s, count: 5, crash: {zone: " + UserSystem.HOME + "b}}\n");
+        return system.faults().another("second", at) + repeated;
+    }
+
+    static void check(RunResult result) {
         Summary summary = Summarizer.summaryOf(result);
         String screen = TerminalReport.render(RunReport.brief(result, List.of()), false, 100);
         List<TimelineLine> lines = summary.timeline();

@@ -84,9 +84,8 @@ class LauncherTest {
     }
 
     private static String launch(Path folder, String javaOption) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder("bash", "dsqlsim")
-                .directory(folder.toFile())
-                .redirectErrorStream(true);
+        ProcessBuilder builder =
+                new ProcessBuilder("bash", "dsqlsim").directory(folder.toFile()).redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("JAVA_TOOL_OPTIONS", javaOption);
         builder.environment().put("DSQLSIM_PREPARE", "1");
