@@ -28,7 +28,7 @@ class BrokenLinkTest {
 
     /** The sample is a shared health check. */
     static LongStream seeds() {
-        long first = Campaign.firstSeed() + RecoverableSystem.BrokenLink.SHARED_CHECK.ordinal();
+        long first = (long) Campaign.firstSeed() + RecoverableSystem.BrokenLink.SHARED_CHECK.ordinal();
         return LongStream.range(first, first + Integer.getInteger("dsqlsim.links", Campaign.size(1, 68, 680)));
     }
 
