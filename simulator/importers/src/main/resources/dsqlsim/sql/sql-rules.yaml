@@ -39,6 +39,9 @@ sources:
   lint:
     name: github.com/awslabs/aurora-dsql-tools, dsql-lint's cluster tests and grammar from August 2026 (the SQLSTATE is assumed)
     checked: "2026-12-26"
+  toolkit:
+    name: github.com/awslabs/dsql-migration-toolkit, the refusals of a real cluster that its query converter records
+    checked: "2027-01-08"
   reports:
     name: errors that public application repositories quote from real clusters (second hand)
     checked: "2026-12-26"
@@ -774,6 +777,12 @@ rules:
     part: outline
     match: '^create( unique)? index [^(]*\( \) (include \( \) )?(nulls (not )?distinct )?(?<name>with|tablespace) '
     source: guide
+  - id: index-options
+    sqlstate: "0A000"
+    message: ONLY not supported for CREATE INDEX
+    text: own
+    match: '^create( unique)? index [^(]*(?<= )on only '
+    source: toolkit
   - id: index-options
     sqlstate: "0A000"
     message: '{NAME} not supported for a key'

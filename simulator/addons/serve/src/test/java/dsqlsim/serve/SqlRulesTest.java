@@ -74,6 +74,7 @@ class SqlRulesTest {
             deferrable-keys | | create table a (id int primary key deferrable)
             index-options | | create index async on t (n) with (fillfactor = 70)
             index-options | | create index async on t ((n + 1) int4_ops)
+            index-options | | create index async on only t (n)
             index-options | | create table a (id int primary key with (fillfactor = 70))
             alter-actions | | alter table t cluster on t_pkey
             statistics-target | | alter statistics if exists a set statistics 101
