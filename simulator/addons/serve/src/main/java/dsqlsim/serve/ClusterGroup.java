@@ -142,14 +142,17 @@ final class ClusterGroup implements AutoCloseable {
         all().forEach(ClusterThread::join);
     }
 
-    /** After {@link #close}, the report of each cluster by its database name. */
-    synchronized Map<String, JsonObject> reports() {
+    /** After {@link #close}, returns the report of each cluster by its database name. It throws the failure of one that has no report. */
+    synchronized Map<String, JsonObject> reports() throws IOException {
         Map<String, JsonObject> reports = new TreeMap<>();
-        clusters.forEach((name, cluster) -> {
+        for (Map.Entry<String, ClusterThread> each : clusters.entrySet()) {
+            ClusterThread cluster = each.getValue();
             if (cluster.report != null) {
-                reports.put(name, cluster.report);
+                reports.put(each.getKey(), cluster.report);
+            } else if (cluster.failure != null) {
+                throw rethrown(cluster.failure);
             }
-        });
+        }
         return reports;
     }
 

@@ -4,6 +4,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import dsqlsim.json.JsonObject;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.serve.engine.RestorableDatabase;
+import dsqlsim.serve.protocol.SqlError;
 import dsqlsim.serve.session.ServeOptions;
 import dsqlsim.serve.session.ServedCluster;
 import java.io.IOException;
@@ -79,11 +80,18 @@ final class ClusterThread {
                 running.stop();
             }
             started.complete(sockets);
-            boolean healthy = running.run(endNanos, database::isAlive);
-            ended.complete(null);
-            cluster.finish();
-            report = cluster.recording().toJson(scenario.name()).with("slipped-ms", running.slippedNanos() / 1_000_000);
-            hasDefects = !cluster.recording().defects().isEmpty();
+            boolean healthy;
+            try {
+                healthy = running.run(endNanos, database::isAlive);
+            } catch (IOException | SqlError e) {
+                try {
+                    finish(cluster, running);
+                } catch (RuntimeException second) { // A full disk can stop PostgreSQL too.
+                    e.addSuppressed(second);
+                }
+                throw e;
+            }
+            finish(cluster, running);
             if (!healthy) {
                 throw new IOException("the PostgreSQL server that evaluates SQL has stopped");
             }
@@ -93,6 +101,13 @@ final class ClusterThread {
                 databases.save(name, database); // The disk may have no room for the last archive.
             }
         }
+    }
+
+    private void finish(ServedCluster cluster, WallClockLoop running) {
+        ended.complete(null);
+        cluster.finish();
+        report = cluster.recording().toJson(scenario.name()).with("slipped-ms", running.slippedNanos() / 1_000_000);
+        hasDefects = !cluster.recording().defects().isEmpty();
     }
 
     /** Makes the cluster stop. Any thread may call this. */

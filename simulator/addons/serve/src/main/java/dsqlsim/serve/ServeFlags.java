@@ -123,6 +123,13 @@ final class ServeFlags {
     List<String> without = new ArrayList<>();
 
     @Option(
+            names = "--probe",
+            paramLabel = "NAME",
+            description = "Leave the client with this application_name, such as a health check or a standby pool, out"
+                    + " of the RTO. May be repeated.")
+    List<String> probes = new ArrayList<>();
+
+    @Option(
             names = "--postgres",
             paramLabel = "URL",
             description =

@@ -49,6 +49,9 @@ final class ServeInputs {
         if (flags.statementLimitSeconds < 1) {
             throw new IllegalArgumentException("--statement-limit: expected at least 1 second");
         }
+        if (flags.probes.contains("")) {
+            throw new IllegalArgumentException("--probe: expected an application_name, not an empty text");
+        }
         if (flags.readyFile != null && flags.readyFile.toString().equals("-")) {
             throw new IllegalArgumentException("--ready-file: expected a file, not '-'");
         }

@@ -213,6 +213,11 @@ final class Serving {
         JsonObject result =
                 flags.isolate || reports.isEmpty() ? combine(reports) : reports.get(ClusterGroup.DEFAULT_DATABASE);
         report(result);
+        if (result.get("probes") instanceof JsonObject probes) {
+            flags.probes.stream()
+                    .filter(name -> probes.get(name).equals(0L))
+                    .forEach(name -> warn("--probe: no client connected with the application_name '" + name + "'."));
+        }
         int status = clusters.status();
         boolean met = result.get("verdict") == null || "met".equals(result.get("verdict"));
         return status == 0 && !met ? ServeMain.OBJECTIVE_MISSED : status;
@@ -220,7 +225,7 @@ final class Serving {
 
     private JsonObject combine(Map<String, JsonObject> reports) {
         return reports.isEmpty()
-                ? new ClientExperience(inputs.scenario, () -> 0)
+                ? new ClientExperience(inputs.scenario, flags.probes, () -> 0)
                         .toJson(inputs.scenario.name())
                         .with("slipped-ms", 0L)
                 : ClusterReports.combine(reports);
@@ -230,7 +235,7 @@ final class Serving {
         ClusterConsole events =
                 new ClusterConsole(flags.isolate ? "[" + name + "] " : "", console, this::warn, databases);
         long limit = TimeUnit.SECONDS.toNanos(flags.statementLimitSeconds);
-        ServeOptions options = new ServeOptions(inputs.rules, limit, new SecureRandom().nextLong(), events, flags.fast);
+        ServeOptions options = new ServeOptions(inputs.rules, limit, new SecureRandom().nextLong(), events, flags.fast, flags.probes);
         return new ClusterThread(inputs.scenario, options, databases, name, events::warn, endNanos);
     }
 

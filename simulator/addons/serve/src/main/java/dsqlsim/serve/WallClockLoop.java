@@ -108,6 +108,7 @@ final class WallClockLoop {
             if (saver.save()) {
                 discountPause();
             }
+            cluster.saved();
             sockets.release();
         }
     }

@@ -23,8 +23,9 @@ class EndpointMovesTest {
     private static final int OTHER = 0;
     private static final long FAULT = 12_000;
     private static final long END = 36_000;
-    private static final String UNNAMED = "admin/";
-    private static final String BILLING = "admin/billing";
+    private static final String UNNAMED = "";
+    private static final String BILLING = "billing";
+    private static final String PROBE = "standby";
 
     private final Scenario scenario = ServeScenario.read(
             ServeScenario.DEFAULT,
@@ -40,12 +41,12 @@ class EndpointMovesTest {
     }
 
     private void begin() {
-        recording = new ClientExperience(scenario, () -> now);
+        recording = new ClientExperience(scenario, List.of(PROBE), () -> now);
         recording.injected(scenario.faults().get(0), FAULT * MILLI);
     }
 
     private RequestOrigin connect(int region, String name, long at) {
-        RequestOrigin origin = new RequestOrigin(region, ++sessions, name);
+        RequestOrigin origin = new RequestOrigin(region, ++sessions, "admin", name);
         now = at * MILLI;
         recording.service().loggedIn(origin, now);
         return origin;
@@ -76,16 +77,20 @@ class EndpointMovesTest {
             commit(
                     pool == 0
                             ? connect(region, UNNAMED, at)
-                            : new RequestOrigin(region, first + count++ % pool, UNNAMED),
+                            : new RequestOrigin(region, first + count++ % pool, "admin", UNNAMED),
                     at);
         }
     }
 
     private void failedLogins(String name, long to, long every) {
         for (long at = FAULT; at < to; at += every) {
-            now = (at + 1) * MILLI;
-            recording.service().loginFailed(new RequestOrigin(LOST, ++sessions, name), at * MILLI, false);
+            failedLogin(name, at);
         }
+    }
+
+    private void failedLogin(String name, long at) {
+        now = (at + 1) * MILLI;
+        recording.service().loginFailed(new RequestOrigin(LOST, ++sessions, "admin", name), at * MILLI, false);
     }
 
     /** Returns the verdict, and begins the next case. */
@@ -208,23 +213,71 @@ class EndpointMovesTest {
 
     @Test
     void anApplicationMayNameEachPoolAndSlowDown() {
-        worker(LOST, "admin/ohio", 0, FAULT, 0);
-        failedLogins("admin/ohio", END, 200);
-        worker(OTHER, "admin/virginia", FAULT + 100, END, 400);
+        worker(LOST, "ohio", 0, FAULT, 0);
+        failedLogins("ohio", END, 200);
+        worker(OTHER, "virginia", FAULT + 100, END, 400);
+        assertThat(verdict()).isEqualTo("met");
+    }
+
+    /** The other clients have the same name. They keep one connection, or open one for each request from some time on. */
+    @ParameterizedTest
+    @CsvSource({"12001, 200", "12500, 200", "36000, 200", "36000, 2500"})
+    void anIdleClientThatStaysOrGivesUpDoesNotPass(long triesUntil, long every) {
+        for (long shortConnectionsFrom : List.of(0L, FAULT, END)) {
+            for (boolean loggedIn : List.of(false, true)) {
+                worker(OTHER, UNNAMED, 0, END, 50);
+                arrivals(OTHER, shortConnectionsFrom, END, 0);
+                if (loggedIn) {
+                    connect(LOST, UNNAMED, 0);
+                }
+                for (long at = FAULT + 500; at < triesUntil + 500; at += every) {
+                    failedLogin(UNNAMED, at);
+                }
+                assertThat(verdict())
+                        .as("short connections from %d, logged in: %s", shortConnectionsFrom, loggedIn)
+                        .isEqualTo("unknown");
+            }
+        }
+    }
+
+    /** The client starts after the fault. Beside it, other clients of the same name keep one connection or open many. */
+    @ParameterizedTest
+    @CsvSource({"1, 0", "400, 0", "3000, 0", "10, 0", "400, 36000", "10, 36000"})
+    void aListOfHostsPasses(long every, long othersUntil) {
+        worker(OTHER, UNNAMED, 0, END, 50);
+        arrivals(OTHER, 0, othersUntil, 0);
+        for (long at = FAULT; at < (every == 1 ? FAULT + 20 : END - 2_000); at += every) {
+            failedLogin(UNNAMED, at);
+            commit(connect(OTHER, UNNAMED, at + 5 + random.nextInt(8)), at + 20);
+        }
         assertThat(verdict()).isEqualTo("met");
     }
 
     @Test
-    void aStandbyPoolAndAListOfHostsPassButANewClientThatStaysDoesNot() {
+    void aNamedProbeCountsOnlyForItsEndpoint() {
         worker(OTHER, UNNAMED, 0, END, 50);
-        connect(LOST, UNNAMED, 0);
-        failedLogins(UNNAMED, END, 200);
+        connect(LOST, PROBE, 0);
+        failedLogins(PROBE, END, 200);
+        now = END * MILLI;
+        recording.ended(now);
+        JsonObject report = recording.toJson("test");
+        assertThat((JsonObject) report.get("probes")).containsEntry(PROBE, 121L);
+        assertThat((JsonObject) ((JsonArray) report.get("regions")).get(LOST))
+                .containsEntry("observed", true)
+                .containsEntry("recovered", false);
         assertThat(verdict()).isEqualTo("met");
+    }
 
-        arrivals(OTHER, FAULT, END + 1_000, 0);
+    @Test
+    void aProbeHidesNoOutageOfTheApplication() {
+        worker(OTHER, PROBE, 0, END, 50);
+        worker(LOST, UNNAMED, 0, FAULT, 50);
         failedLogins(UNNAMED, END, 200);
-        assertThat(verdict()).isEqualTo("met");
+        assertThat(verdict()).isEqualTo("missed");
+    }
 
+    @Test
+    void aNewClientThatStaysDoesNotPass() {
         worker(OTHER, UNNAMED, 0, END, 50);
         failedLogins(UNNAMED, END, 200);
         assertThat(verdict()).isEqualTo("unknown");

@@ -2,12 +2,15 @@ package dsqlsim.serve;
 
 import static dsqlsim.serve.KeptClustersTest.connect;
 import static dsqlsim.serve.KeptClustersTest.sql;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.primitives.Bytes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,6 +33,7 @@ class RecoveryTest {
         return ServeProcess.light(
                 folder,
                 "--fast",
+                "--json=" + folder.resolve("report.json"),
                 "--allow=all",
                 "--set=catalog.job-time=10m",
                 "--init=" + schema,
@@ -145,8 +149,12 @@ class RecoveryTest {
             assertThat(sql(client, "insert into item values (3)")).startsWith("08");
             assertThat(server.stop()).isEqualTo(2);
             assertThat(server.output()).contains("cannot save the database \"postgres\"", "No space left");
+            assertThat(Files.readString(folder.resolve("report.json")).replace(" ", ""))
+                    .contains("\"connections\":1,", "\"commits\":1,");
             Files.delete(log());
             Files.move(written, log());
+            // A power failure can leave a later block of an append without the first.
+            Files.write(log(), Bytes.concat(new byte[4096], "later".getBytes(UTF_8)), StandardOpenOption.APPEND);
         }
         try (ServeProcess server = serve("data");
                 Connection client = connect(server, "postgres")) {

@@ -33,12 +33,12 @@ class ServedOutagesTest {
         Scenario scenario = ServeScenario.read(
                 ServeScenario.DEFAULT,
                 List.of("faults=[{at: 20s, region-outage: us-east-2}]", "objectives=" + objectives));
-        recording = new ClientExperience(scenario, () -> now);
+        recording = new ClientExperience(scenario, List.of(), () -> now);
         recording.injected(scenario.faults().get(0), FAULT_AT * MILLI);
     }
 
     private RequestOrigin origin(int region) {
-        return new RequestOrigin(region, ++sessions, "admin/");
+        return new RequestOrigin(region, ++sessions, "admin", "");
     }
 
     /** Sends writes that take 20 ms, or fail before their COMMIT. Times are in milliseconds. */

@@ -72,7 +72,7 @@ final class VirtualCluster implements AutoCloseable {
             cluster = new ServedCluster(
                     ServeScenario.read(ServeScenario.DEFAULT, List.of(overrides)),
                     database,
-                    new ServeOptions(rules, 0, 0, new ClusterListener() {}, fast),
+                    new ServeOptions(rules, 0, 0, new ClusterListener() {}, fast, List.of()),
                     database instanceof RestorableDatabase);
         } catch (InvalidScenario e) {
             throw new IllegalArgumentException(e);

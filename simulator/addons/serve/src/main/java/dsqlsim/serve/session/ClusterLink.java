@@ -268,7 +268,7 @@ final class ClusterLink implements Client {
     }
 
     private RequestOrigin origin() {
-        return new RequestOrigin(connection.endpoint, session.id(), session.clientName());
+        return session.origin(connection.endpoint);
     }
 
     private boolean isWriteCommit() {
@@ -332,7 +332,7 @@ final class ClusterLink implements Client {
         if (askedAt >= 0 && (outcome.failed() || outcome == Outcome.UNKNOWN)) {
             recordUnserved(false);
         } else if (askedAt >= 0) {
-            cluster.recording.service().answered(connection.endpoint, isWriteCommit(), askedAt, cluster.now());
+            cluster.recording.service().answered(origin(), isWriteCommit(), askedAt, cluster.now());
         }
         stopWaiting();
         if (closed) {
@@ -517,7 +517,11 @@ final class ClusterLink implements Client {
     @Override
     public void committed(Connection own, Attempt attempt) {
         if (askedAt >= 0) {
-            cluster.recording.service().succeeded(origin(), isWriteCommit(), askedAt, cluster.now());
+            RequestOrigin origin = origin();
+            boolean write = isWriteCommit();
+            long sentAt = askedAt;
+            long now = cluster.now();
+            cluster.reportOnceSaved(() -> cluster.recording.service().succeeded(origin, write, sentAt, now));
             askedAt = -1;
         }
         hear(Outcome.COMMITTED);

@@ -130,10 +130,11 @@ final class Committer {
     }
 
     private void acknowledged(SqlTransaction transaction) {
-        cluster.recording.acknowledged(transaction.changesAnything());
         if (transaction.changesUncapturedState && !transaction.durable) {
             cluster.noteChange();
         }
+        boolean wrote = transaction.changesAnything();
+        cluster.reportOnceSaved(() -> cluster.recording.acknowledged(wrote));
         if (!transaction.definitions.isEmpty()) {
             cache.refresh();
         }

@@ -5,6 +5,7 @@ import com.google.common.primitives.Longs;
 import dsqlsim.serve.engine.SqlBackend;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.protocol.SqlError;
+import dsqlsim.serve.summary.RequestOrigin;
 import java.util.Arrays;
 import java.util.Calendar;
 import java.util.GregorianCalendar;
@@ -41,9 +42,6 @@ final class Login {
             + " and rolname <> session_user and pg_has_role(oid, 'member with admin option')"
             + " union all select from information_schema.dsqlsim_iam where role = 0 limit 1";
 
-    /** The user and the application name of the startup packet. */
-    final String clientName;
-
     private final ServedCluster cluster;
     private final RuleEnforcer enforcer;
     private final StartupPacket startup;
@@ -57,7 +55,10 @@ final class Login {
         this.startup = startup;
         this.replies = replies;
         this.enforcer = enforcer;
-        clientName = startup.user + "/" + startup.settings.getOrDefault("application_name", "");
+    }
+
+    RequestOrigin origin(int region, int session) {
+        return new RequestOrigin(region, session, startup.user, startup.settings.getOrDefault("application_name", ""));
     }
 
     /** Checks the startup packet, and asks for the password if the rules need it. */

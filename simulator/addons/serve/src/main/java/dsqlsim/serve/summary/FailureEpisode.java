@@ -5,9 +5,13 @@ import static java.util.stream.Collectors.toCollection;
 
 import dsqlsim.serve.summary.EndpointMoves.OriginRequest;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 
 /**
  * The failures of one client at one endpoint after a fault, and the evidence that the client moved. The endpoint's load must reappear at
@@ -21,6 +25,10 @@ final class FailureEpisode {
     private static final double MOVED_SHARE = 0.8;
     /** A difference between counts is significant from this number of standard deviations. */
     private static final double DEVIATIONS = 2.5;
+    /** The same for a sum of exponential values, whose tail is longer. */
+    private static final double SKEWED_DEVIATIONS = 3.5;
+    /** A client needs about this long to connect, so a login that follows a failure sooner is no stronger evidence. */
+    private static final long CONNECT_NANOS = 1_000_000;
     /** A client has stopped trying after this multiple of its longest pause. An exponential backoff only doubles the pause. */
     private static final int QUIET_PAUSES = 3;
 
@@ -109,15 +117,12 @@ final class FailureEpisode {
         long end = candidates.isEmpty()
                 ? lastFailureAt
                 : candidates.get(candidates.size() - 1).sentAt() + 1;
-        boolean unused =
-                !named.isEmpty() && CommitLoad.of(local, 0, faultAt).commits.isEmpty();
-        if (unused && (onlyProbes() || triesAnotherEndpoint())) {
+        boolean wasIdle = lost.commits.isEmpty();
+        if (wasIdle && triesAnotherEndpoint()) {
             return firstFailureAt;
         }
-        if (unused && hasStopped(end)) {
-            return lastFailureAt;
-        }
-        if (candidates.isEmpty()) {
+        // Beside other clients, no load can show the move of a client that had none.
+        if (candidates.isEmpty() || (wasIdle && !resident.commits.isEmpty())) {
             return returnedAt;
         }
         // The first half can hold the time before the move, and the backlog of a stall.
@@ -137,22 +142,63 @@ final class FailureEpisode {
         return Math.min(movedAt, returnedAt);
     }
 
-    /** Returns true for a health check or a standby pool: it logged in before the fault, and never asks for anything else. */
-    private boolean onlyProbes() {
-        return local.stream().anyMatch(each -> each.sentAt() < faultAt)
-                && local.stream().allMatch(OriginRequest::login)
-                && failures.stream().allMatch(OriginRequest::login);
+    /**
+     * Returns true if each failure causes a login elsewhere, as with a URL that lists several hosts. Other clients of the same name can log
+     * in just as often, so the times or the number of the logins must show the cause.
+     */
+    private boolean triesAnotherEndpoint() {
+        NavigableSet<Long> logins = loginTimes(0, NEVER).boxed().collect(toCollection(TreeSet::new));
+        return failures.stream().allMatch(each -> !logins.subSet(each.sentAt(), each.endedAt() + STALL_NANOS)
+                        .isEmpty())
+                && (followAtOnce(logins) || riseByTheFailures());
     }
 
-    /** Returns true if a login elsewhere follows each failure, as with a URL that lists several hosts. */
-    private boolean triesAnotherEndpoint() {
-        NavigableSet<Long> logins = named.stream()
+    /**
+     * Returns true if logins follow the failures significantly sooner than by chance. An unrelated failure falls anywhere between two
+     * logins, so the negative logarithm of the remaining share of that interval has the mean 1 and the variance 1.
+     */
+    private boolean followAtOnce(NavigableSet<Long> logins) {
+        Map<Long, Long> firstFailureBefore = new TreeMap<>();
+        for (OriginRequest each : failures) {
+            Long next = logins.ceiling(each.endedAt());
+            if (next != null) {
+                firstFailureBefore.merge(next, each.endedAt(), Math::min);
+            }
+        }
+        double surprise = 0;
+        for (Map.Entry<Long, Long> each : firstFailureBefore.entrySet()) {
+            long login = each.getKey();
+            double interval = login - Objects.requireNonNullElse(logins.lower(login), 0L);
+            surprise += Math.log(Math.max(1, interval / Math.max(CONNECT_NANOS, login - each.getValue())));
+        }
+        int count = firstFailureBefore.size();
+        return surprise > count + 1 + SKEWED_DEVIATIONS * Math.sqrt(count) && loginsDuringFailures() >= failures.size();
+    }
+
+    /** Returns true if the logins exceed their usual number significantly, and by about the number of failures. */
+    private boolean riseByTheFailures() {
+        long[] earlier = loginTimes(faultAt - BASELINE_NANOS, faultAt).toArray();
+        double periods = earlier.length == 0 ? 0 : (failuresEnd() - firstFailureAt) / (double) (faultAt - earlier[0]);
+        double usual = earlier.length * periods;
+        double noise = DEVIATIONS * Math.sqrt(usual * (1 + periods));
+        double added = loginsDuringFailures() - usual;
+        return failures.size() > 2 * noise && Math.abs(added - failures.size()) <= noise;
+    }
+
+    private long loginsDuringFailures() {
+        return loginTimes(firstFailureAt, failuresEnd()).count();
+    }
+
+    /** Returns the time by which a login has followed the last failure. */
+    private long failuresEnd() {
+        return failures.getLast().endedAt() + STALL_NANOS;
+    }
+
+    private LongStream loginTimes(long from, long to) {
+        return named.stream()
                 .filter(OriginRequest::login)
-                .map(OriginRequest::sentAt)
-                .collect(toCollection(TreeSet::new));
-        return failures.stream()
-                .allMatch(each -> !logins.subSet(each.sentAt(), each.endedAt() + STALL_NANOS)
-                        .isEmpty());
+                .mapToLong(OriginRequest::sentAt)
+                .filter(at -> at >= from && at < to);
     }
 
     /** Returns true if the client no longer tried the endpoint at a time. */

@@ -35,16 +35,23 @@ public final class ServiceGaps {
 
     private final List<EndpointRequests> transactions = new ArrayList<>();
     private final List<EndpointRequests> writes = new ArrayList<>();
+    /** The requests of probes. They show the state of their endpoint, but not that of the application. */
+    private final List<EndpointRequests> probed = new ArrayList<>();
+    /** The number of requests of each probe, by its application name. */
+    final Map<String, Long> probeRequests = new TreeMap<>();
+
     private final EndpointMoves moves = new EndpointMoves();
     private final LongSupplier clock;
     final ActivityLog activity;
 
-    ServiceGaps(int regions, LongSupplier clock) {
+    ServiceGaps(int regions, List<String> probes, LongSupplier clock) {
+        probes.forEach(each -> probeRequests.put(each, 0L));
         this.clock = clock;
         activity = new ActivityLog(regions);
         for (int i = 0; i < regions; i++) {
             transactions.add(new EndpointRequests());
             writes.add(new EndpointRequests());
+            probed.add(new EndpointRequests());
         }
     }
 
@@ -54,14 +61,28 @@ public final class ServiceGaps {
     }
 
     private void unserved(RequestOrigin origin, boolean write, TimedRequest request) {
-        series(write).get(origin.region()).add(request);
         activity.failed(origin.region(), request.endedAt());
-        moves.failed(new OriginRequest(origin, request.sentAt(), request.endedAt(), request.login()));
+        if (!addIfProbe(origin, request)) {
+            series(write).get(origin.region()).add(request);
+            moves.failed(new OriginRequest(origin, request.sentAt(), request.endedAt(), request.login()));
+        }
+    }
+
+    /** Records a request and returns true if its client is a probe. */
+    private boolean addIfProbe(RequestOrigin origin, TimedRequest request) {
+        if (probeRequests.computeIfPresent(origin.application(), (_, count) -> count + 1) == null) {
+            return false;
+        }
+        probed.get(origin.region()).add(request);
+        return true;
     }
 
     /** A connection request was accepted. */
     public void loggedIn(RequestOrigin origin, long sentAt) {
-        moves.succeeded(new OriginRequest(origin, sentAt, clock.getAsLong(), true));
+        long now = clock.getAsLong();
+        if (!addIfProbe(origin, new TimedRequest(sentAt, now, true, sentAt, true))) {
+            moves.succeeded(new OriginRequest(origin, sentAt, now, true));
+        }
     }
 
     /** A connection request failed, or its client stopped waiting for it. */
@@ -85,18 +106,24 @@ public final class ServiceGaps {
     }
 
     /** A request other than a successful COMMIT was answered. It counts only if it stalled. */
-    public void answered(int region, boolean write, long sentAt, long now) {
+    public void answered(RequestOrigin origin, boolean write, long sentAt, long now) {
         if (now - sentAt >= STALL_NANOS) {
-            series(write).get(region).add(new TimedRequest(sentAt, now, true));
+            TimedRequest stall = new TimedRequest(sentAt, now, true);
+            if (!addIfProbe(origin, stall)) {
+                series(write).get(origin.region()).add(stall);
+            }
         }
     }
 
     /** A COMMIT was acknowledged. */
     public void succeeded(RequestOrigin origin, boolean write, long sentAt, long now) {
         int region = origin.region();
-        moves.succeeded(new OriginRequest(origin, sentAt, now, false));
         activity.committed(region, now, write ? now - sentAt : 0);
         TimedRequest commit = new TimedRequest(sentAt, now, true);
+        if (addIfProbe(origin, commit)) {
+            return;
+        }
+        moves.succeeded(new OriginRequest(origin, sentAt, now, false));
         transactions.get(region).add(write ? new TimedRequest(now, now, true) : commit);
         if (write) {
             writes.get(region).add(commit);
@@ -109,7 +136,7 @@ public final class ServiceGaps {
 
     /** Returns true if a request to an endpoint was sent or open in a period. */
     boolean wasAsked(int region, long fromNanos, long toNanos) {
-        return List.of(transactions.get(region), writes.get(region)).stream()
+        return List.of(transactions.get(region), writes.get(region), probed.get(region)).stream()
                 .flatMap(each -> each.all().stream())
                 .anyMatch(each -> each.sentAt() < toNanos && each.endedAt() >= fromNanos);
     }
@@ -120,6 +147,7 @@ public final class ServiceGaps {
         for (boolean write : List.of(false, true)) {
             series(write).get(region).all().forEach(each -> add(log, write, each));
         }
+        probed.get(region).all().forEach(each -> add(log, false, each));
         return log;
     }
 
