@@ -228,7 +228,7 @@ final class LogSummary {
         MigrationReport dsql = log.dsql();
         String bound = bound(
                 dsql.aborts().stream().anyMatch(TypeAborts::mayBeLower),
-                dsql.modelledShare() < 1 || dsql.aborts().stream().anyMatch(TypeAborts::mayBeHigher));
+                !dsql.omittedConflicts().isEmpty());
         List<List<String>> rows =
                 new ArrayList<>(List.of(List.of("all transactions", "fail by conflict", "p50", "p99")));
         if (dsql.logged() != null) {
@@ -277,7 +277,7 @@ final class LogSummary {
             lines.add(
                     "  \"At most\" is an upper bound: a write with a further condition may match no row, and then has no conflict.");
         }
-        if (dsql.aborts().stream().anyMatch(TypeAborts::mayBeHigher)) {
+        if (!dsql.omittedConflicts().isEmpty()) {
             lines.add(
                     "  \"At least\" is a lower bound: the log may not show all rows that the transaction writes or locks.");
         }

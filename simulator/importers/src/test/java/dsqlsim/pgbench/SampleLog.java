@@ -74,6 +74,13 @@ public final class SampleLog {
         return this;
     }
 
+    /** Moves to an arrival at a given time on a given session. */
+    SampleLog at(long time, int session) {
+        at(time);
+        pid = session;
+        return this;
+    }
+
     public SampleLog begin() {
         return next().run("BEGIN");
     }

@@ -308,7 +308,7 @@ public final class LogTraffic {
             attempt.counts.keySet().forEach(each -> each.attemptMicros.accept(replayed.clientMicros));
         }
         if (history.replayed != null) {
-            replayed.follow(history.replayed, attempt.isRetry);
+            replayed.follow(history.replayed, attempt.isRetry, attempt.takesOtherPath);
         }
         history.replayed = replayed;
         StatementTemplate last =

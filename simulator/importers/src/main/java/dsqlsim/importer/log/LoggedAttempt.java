@@ -4,6 +4,7 @@ import dsqlsim.importer.log.RefusedSql.RuleUse;
 import dsqlsim.importer.logformat.LoggedEvent.FailureCause;
 import dsqlsim.importer.replay.ReplayedTransaction;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -61,8 +62,10 @@ public final class LoggedAttempt {
     String isolation = LoggedIsolation.UNSTATED;
     /** True if it ran all its statements. It may still have failed at COMMIT. */
     boolean isComplete;
-    /** True if it repeats the statements and keys of the session's previous attempt, which a conflict aborted. */
+    /** True if it tries the request of the session's previous attempt again, which a conflict aborted. */
     boolean isRetry;
+    /** True for a retry whose later statements or keys differ from those of the previous attempt. */
+    boolean takesOtherPath;
     /** True if it rolled back to a savepoint after a conflict, as nested transactions do before they roll back all. */
     boolean undidConflict;
     /** True if it has more templates than are kept. */
@@ -116,6 +119,28 @@ public final class LoggedAttempt {
             }
         }
         return true;
+    }
+
+    /** Returns the first statement that uses a table. */
+    LoggedExecution firstStep() {
+        return executions.stream()
+                .filter(each -> each.place().template().role == StatementTemplate.TemplateRole.STEP)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns true if its first statement and the keys of that statement are those of another attempt. */
+    boolean beginsLike(LoggedAttempt earlier) {
+        LoggedExecution now = firstStep();
+        LoggedExecution then = earlier.firstStep();
+        return now.place().equals(then.place()) && Arrays.equals(now.codes(), then.codes());
+    }
+
+    /** Returns true if the log shows a key of its first statement. */
+    boolean beginsWithKey() {
+        LoggedExecution first = firstStep();
+        return first.place().template().accesses.stream()
+                .anyMatch(each -> LoggedValues.isKnown(each.key(first.codes(), 0)));
     }
 
     /** Returns an estimate of the memory that it takes. */

@@ -7,6 +7,7 @@ import dsqlsim.random.Distribution;
 import dsqlsim.text.Figures;
 import dsqlsim.workload.RetrySpec;
 import dsqlsim.yaml.YamlMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,6 +34,14 @@ public final class LoggedLoad {
     private static final int DEFAULT_POOL = 100;
     private static final int RETRIES_MAX = 50;
     private static final int ABORTS_MIN = 5;
+    /** A first retry that takes another path follows within this time. The limit doubles with each of the next four retries. */
+    private static final long BACKOFF_MICROS_MAX = 2 * SECOND_MICROS;
+    /** An equal first statement shows a retry if at most this share of the other attempts is followed by one as soon. */
+    private static final double CHANCE_MAX = 0.25;
+    /** A smaller share of retries that take another path hardly changes the number of failures. */
+    private static final double ESCAPES_SHARE_MIN = 0.1;
+    /** The scenario keeps a logged limit on attempts if about this share of its failures are real. */
+    private static final double FAILURES_SHARE_MIN = 0.5;
 
     /** The state that the next attempt of a session is compared with. */
     static final class SessionHistory {
@@ -62,6 +71,13 @@ public final class LoggedLoad {
     private final long[] aborted = new long[RETRIES_MAX + 1];
 
     private final long[] retried = new long[RETRIES_MAX + 1];
+    /** The aborted attempts whose first statement was repeated sooner than chance explains, by the same number. */
+    private final long[] restarted = new long[RETRIES_MAX + 1];
+
+    private final ChanceRepeats restartedByChance = new ChanceRepeats();
+    private final Map<StatementTemplate, ChanceRepeats> chanceByFirstStatement = new LinkedHashMap<>();
+    /** The retries that took another path and had no conflict. */
+    private long escapes;
 
     void add(LoggedAttempt attempt, SessionHistory history) {
         attempts++;
@@ -86,21 +102,40 @@ public final class LoggedLoad {
     }
 
     private void follow(LoggedAttempt previous, LoggedAttempt attempt, int retries) {
-        double pause = (double) (attempt.startMicros - previous.endMicros);
+        long pause = attempt.startMicros - previous.endMicros;
         boolean repeats = attempt.repeats(previous);
-        pauses.addValue(pause);
+        boolean beginsAlike = attempt.beginsLike(previous);
+        ChanceRepeats chance =
+                chanceByFirstStatement.computeIfAbsent(previous.firstStep().place().template(), _ -> new ChanceRepeats());
+        pauses.addValue((double) pause);
         if (previous.ending != AttemptEnding.CONFLICT) {
-            pausesAfterCommit.addValue(pause);
+            pausesAfterCommit.addValue((double) pause);
+            chance.add(beginsAlike, pause);
+            restartedByChance.add(beginsAlike, pause);
             if (repeats) {
                 repeatedByChance++;
             }
             return;
         }
         aborted[retries]++;
+        // A correct retry reads again, so only its first statement is certain to be the same.
+        boolean restarts = beginsAlike
+                && pause <= BACKOFF_MICROS_MAX << Math.min(retries, 4)
+                && (attempt.beginsWithKey() || chance.attempts() >= ABORTS_MIN)
+                && chance.shareWithin(pause) <= CHANCE_MAX;
         if (repeats) {
-            attempt.isRetry = true;
             retried[retries]++;
-            backoffs.addValue(pause);
+        }
+        if (restarts) {
+            restarted[retries]++;
+        }
+        if (repeats || restarts) {
+            attempt.isRetry = true;
+            attempt.takesOtherPath = !repeats;
+            backoffs.addValue((double) pause);
+            if (!repeats && attempt.ending != AttemptEnding.CONFLICT) {
+                escapes++;
+            }
         }
     }
 
@@ -168,7 +203,30 @@ public final class LoggedLoad {
 
     private boolean isRetried(int attempt) {
         double chance = (double) repeatedByChance / Math.max(1, pausesAfterCommit.getN());
-        return retried[attempt] > (chance + (1 - chance) / 2) * aborted[attempt];
+        return isMost(retried, attempt, chance)
+                || isMost(restarted, attempt, restartedByChance.shareWithin((long) backoffs.getMean()));
+    }
+
+    /** Returns true if most aborts were followed by a repeat, apart from the share that chance explains. */
+    private boolean isMost(long[] repeats, int attempt, double chance) {
+        return repeats[attempt] > (chance + (1 - chance) / 2) * aborted[attempt];
+    }
+
+    /**
+     * Returns true if the scenario needs unlimited attempts. Its retries repeat their rows, so with the logged limit they would fail far
+     * more often than logged retries, which escape by another path.
+     */
+    public boolean dropsRetryLimit() {
+        double escaping = escapes / (double) Math.max(1, backoffs.getN());
+        return retries()
+                && (showsRetryLimit()
+                        ? StrictMath.pow(1 - escaping, attemptsMax() - 1) < FAILURES_SHARE_MIN
+                        : escaping >= ESCAPES_SHARE_MIN);
+    }
+
+    /** Returns true if some request has used up its attempts. */
+    boolean showsRetryLimit() {
+        return aborted[attemptsMax() - 1] > 0;
     }
 
     /** Returns the value of {@code retry}. Retries that the log does not show are not assumed. */
@@ -176,10 +234,13 @@ public final class LoggedLoad {
         if (!retries()) {
             return "none";
         }
+        boolean unlimited = dropsRetryLimit() || attemptsMax() > RETRIES_MAX;
         return new YamlMap()
                 .flow()
-                .put("attempts", attemptsMax() > RETRIES_MAX ? "unlimited" : String.valueOf(attemptsMax()))
-                .put("delay", ClientTime.duration(Math.max(0, backoffs.getMean())));
+                .put("attempts", unlimited ? "unlimited" : String.valueOf(attemptsMax()))
+                .put("delay", ClientTime.duration(Math.max(0, backoffs.getMean())))
+                // The added attempts must not carry a request through an outage.
+                .put("errors", dropsRetryLimit() ? "conflicts" : null);
     }
 
     private int attemptsMax() {

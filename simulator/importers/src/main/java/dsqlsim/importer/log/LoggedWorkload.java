@@ -14,6 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -46,8 +48,8 @@ public final class LoggedWorkload implements ImportedMix {
     /** The tables whose rows are written or locked by different columns, so that equal rows can have different keys. */
     private final Set<SqlTable> ambiguousTables = new LinkedHashSet<>();
 
-    /** The tables that the replay may have too few conflicts on, although it knows their keys. */
-    private final Set<SqlTable> undercountedTables = new LinkedHashSet<>();
+    /** The tables that the replay may have too few conflicts on, although it knows their keys. Each has the reason. */
+    private final Map<SqlTable, String> undercountedTables = new LinkedHashMap<>();
 
     /** The types that mostly ran as one statement without BEGIN. */
     private final Set<ObservedType> bareTypes = new LinkedHashSet<>();
@@ -58,6 +60,7 @@ public final class LoggedWorkload implements ImportedMix {
         load = traffic.load;
         this.showsAborts = showsAborts;
         types = ObservedType.of(traffic.shapes.all());
+        ComputedKeys.mark(types);
         Map<ObservedType, List<LoggedAttempt>> samples = new LinkedHashMap<>();
         Set<String> names = new LinkedHashSet<>();
         Map<String, Integer> uses = new LinkedHashMap<>();
@@ -112,7 +115,10 @@ public final class LoggedWorkload implements ImportedMix {
                 crossing.add(type.name);
             }
             if (crosses || traffic.gaps.hidesRaces(load.attempts)) {
-                locking(type).forEach(each -> undercountedTables.add(each.table()));
+                String reason = crosses
+                        ? "the log was replayed in several windows"
+                        : "statements failed on a lock or a duplicate key";
+                locking(type).forEach(each -> undercountedTables.put(each.table(), reason));
             }
         }
         if (!crossing.isEmpty()) {
@@ -121,7 +127,7 @@ public final class LoggedWorkload implements ImportedMix {
         }
     }
 
-    private static Stream<KeyedRows> locking(ObservedType type) {
+    static Stream<KeyedRows> locking(ObservedType type) {
         return type.key.templates().stream()
                 .flatMap(each -> each.accesses.stream())
                 .filter(KeyedRows::locks);
@@ -133,11 +139,24 @@ public final class LoggedWorkload implements ImportedMix {
 
     /** Returns true if a type can have conflicts that the keys in the log do not show. */
     boolean hidesConflicts(ObservedType type) {
-        return type.replayed().omitsRows
-                || type.omittingStatement().isPresent()
-                || locking(type)
-                        .anyMatch(each -> undercountedTables.contains(each.table())
-                                || (!each.inserts() && ambiguousTables.contains(each.table())));
+        return type.omittingStatement().isPresent() || hiddenConflicts(type).isPresent();
+    }
+
+    /** Returns the reason why a type can have more conflicts than in the scenario, although its statements are translated. */
+    Optional<String> hiddenConflicts(ObservedType type) {
+        if (type.replayed().omitsRows) {
+            return Optional.of("the keys of some rows are unknown");
+        }
+        if (load.retries() && type.attempts() - type.retries() < 1 && locking(type).anyMatch(each -> !each.inserts())) {
+            return Optional.of("they run only as retries of other types, and a simulated retry repeats its own rows");
+        }
+        if (locking(type).anyMatch(each -> !each.inserts() && ambiguousTables.contains(each.table()))) {
+            return Optional.of("rows of one table are written by different keys");
+        }
+        return locking(type)
+                .map(each -> undercountedTables.get(each.table()))
+                .filter(Objects::nonNull)
+                .findFirst();
     }
 
     /** Returns an action that brings back the current result of {@link #write}. */

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Builds the {@link MigrationReport} of a log, and the part of it that a scenario carries to {@code assess}. */
 public final class MigrationFindings {
@@ -34,7 +35,8 @@ public final class MigrationFindings {
             LogTraffic traffic,
             LoggedWorkload workload,
             LogReader reader,
-            double statementShare) {
+            double statementShare,
+            List<String> omittedConflicts) {
         long attempts = Math.max(1, traffic.load.attempts);
         double complete = workload.modelled.keySet().stream()
                 .filter(type -> type.key.templates().stream()
@@ -43,9 +45,7 @@ public final class MigrationFindings {
                 .mapToDouble(ObservedType::attempts)
                 .sum();
         boolean retries = traffic.load.retries();
-        boolean omitsStatements = reader.mayOmitClasses()
-                || traffic.gaps.mayShowOnlyWrites()
-                || !traffic.gaps.signs().isEmpty();
+        boolean omitsStatements = omitsStatements(traffic, reader);
         return new MigrationReport(
                 schemaRefusals,
                 traffic.refusals.results(attempts),
@@ -61,7 +61,40 @@ public final class MigrationFindings {
                 traffic.templates.all().stream()
                         .filter(StatementTemplate::writesUnknownRowCount)
                         .map(each -> each.item.location() + ": " + ImportedWorkload.shortened(each.item.text))
-                        .toList());
+                        .toList(),
+                omittedConflicts);
+    }
+
+    private static boolean omitsStatements(LogTraffic traffic, LogReader reader) {
+        return reader.mayOmitClasses()
+                || traffic.gaps.mayShowOnlyWrites()
+                || !traffic.gaps.signs().isEmpty();
+    }
+
+    /** Returns a sentence for each reason why translated statements can abort more often than the log and the scenario show. */
+    public static List<String> hiddenConflicts(LogTraffic traffic, LoggedWorkload workload, LogReader reader) {
+        Map<String, List<String>> typesByReason = new LinkedHashMap<>();
+        for (ObservedType type : workload.types) {
+            Optional<String> reason = workload.modelled.containsKey(type)
+                    ? workload.hiddenConflicts(type)
+                    : LoggedWorkload.locking(type).findAny().map(_ -> "the scenario omits these types");
+            if (type.omittingStatement().isEmpty()) {
+                reason.ifPresent(each -> typesByReason.computeIfAbsent(each, _ -> new ArrayList<>()).add(type.name));
+            }
+        }
+        List<String> sentences = new ArrayList<>();
+        typesByReason.forEach((reason, names) -> sentences.add(
+                "the scenario can predict too few aborts of " + ObservedType.listed(names) + ", because " + reason));
+        if (traffic.shapes.others.attempts > 0) {
+            sentences.add("the scenario can predict too few aborts, because the log has more types than the import keeps");
+        }
+        if (traffic.load.dropsRetryLimit() && traffic.load.showsRetryLimit()) {
+            sentences.add("some logged requests use up their attempts, but the scenario needs unlimited attempts");
+        }
+        if (omitsStatements(traffic, reader)) {
+            sentences.add("the scenario can predict too few aborts, because the log may omit statements");
+        }
+        return sentences;
     }
 
     private static TypeAborts aborts(ObservedType type, boolean retries, boolean mayBeHigher) {

@@ -106,6 +106,9 @@ public final class CommitReplay {
         LoggedClients now = clients.get();
         List<ReplayedTransaction> transactions = new ArrayList<>(attempts);
         transactions.removeIf(each -> each.wasRetried && now.retry() != null);
+        if (now.retry() == null) {
+            transactions.forEach(each -> each.earlierPaths = List.of());
+        }
         long nextBorder = count < buffer.size() ? Math.max(borderMicros, buffer.get(count).own.micros) : Long.MAX_VALUE;
         for (ReplayedTransaction each : transactions) {
             if (each.own.micros < borderMicros || each.endMicros > nextBorder) {
@@ -144,12 +147,15 @@ public final class CommitReplay {
             double cycles = 0;
             double change = 0;
             for (ReplayedTransaction each : transactions) {
-                each.durationMicros = duration(each);
+                each.paths().forEach(path -> {
+                    path.startMicros = each.startMicros;
+                    path.durationMicros = duration(path);
+                    path.tally.omitsRows |= path.omitsRows;
+                });
                 long loggedMicros = each.endMicros - start(each).micros;
                 cycles += (double) (loggedMicros + clients.thinkMicros());
-                change += (double) (each.durationMicros - loggedMicros);
-                each.tally.transactions++;
-                each.tally.omitsRows |= each.omitsRows;
+                change += (double) (each.paths().mapToLong(path -> path.durationMicros).sum() - loggedMicros);
+                each.path(1).tally.transactions++;
                 if (each.wasAborted) {
                     logged.fail();
                 } else {
@@ -204,7 +210,8 @@ public final class CommitReplay {
         /** Links each claim with its row. A row that only one session uses cannot conflict, so its claims are dropped. */
         private void findRows() {
             Map<Long, ReplayedRow> rows = new LinkedHashMap<>();
-            for (ReplayedTransaction transaction : transactions) {
+            List<ReplayedTransaction> paths = transactions.stream().flatMap(ReplayedTransaction::paths).toList();
+            for (ReplayedTransaction transaction : paths) {
                 for (RowClaim claim : transaction.claims) {
                     claim.row = rows.computeIfAbsent(claim.code, any -> new ReplayedRow());
                     claim.row.count(transaction);
@@ -212,7 +219,7 @@ public final class CommitReplay {
             }
             rows.values().stream().filter(ReplayedRow::isShared).forEach(sharedRows::add);
             long span = transactions.get(transactions.size() - 1).startMicros - transactions.get(0).startMicros;
-            for (ReplayedTransaction transaction : transactions) {
+            for (ReplayedTransaction transaction : paths) {
                 transaction.claims.removeIf(claim -> !claim.row.isShared());
                 transaction.claims.forEach(claim -> claim.row.classify(transaction, claim, (double) Math.max(1, span)));
             }
@@ -250,13 +257,13 @@ public final class CommitReplay {
         }
 
         private void begin(int index, int number, long offeredMicros, long startMicros) {
-            long commit = startMicros + transactions.get(index).durationMicros;
+            long commit = startMicros + transactions.get(index).path(number).durationMicros;
             running.add(new RunningAttempt(index, number, offeredMicros, startMicros, commit));
         }
 
         /** Commits or aborts an attempt. Returns false if its transaction goes on with a retry. */
         private boolean decide(RunningAttempt attempt, @Nullable RetrySpec retry, RequestOutcomes outcomes) {
-            ReplayedTransaction transaction = transactions.get(attempt.index);
+            ReplayedTransaction transaction = transactions.get(attempt.index).path(attempt.number);
             boolean aborts = hasRival(attempt, retry == null);
             if (retry != null) {
                 transaction.tally.attemptsWithRetries++;
@@ -281,7 +288,7 @@ public final class CommitReplay {
 
         /** Returns true if a conflicting claim was committed since the attempt began, and optionally counts that conflict. */
         private boolean hasRival(RunningAttempt attempt, boolean counts) {
-            ReplayedTransaction transaction = transactions.get(attempt.index);
+            ReplayedTransaction transaction = transactions.get(attempt.index).path(attempt.number);
             CommittedClaim earliest = null;
             boolean isCertain = false;
             boolean isBurst = true;

@@ -3,11 +3,14 @@ package dsqlsim.importer.replay;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The facts of one logged attempt that DSQL's commit rule needs: when it began, how long it would take, and which rows it claims. */
 public final class ReplayedTransaction {
     /** Further rows of a transaction are ignored, which makes its abort rate a lower bound. */
     private static final int CLAIMS_MAX = 1_000;
+
+    private static final int PATHS_MAX = 10;
 
     /** The ways in which a transaction can claim a row. */
     public enum ClaimMode {
@@ -85,8 +88,13 @@ public final class ReplayedTransaction {
     boolean isComplete;
     boolean wasAborted;
 
-    /** True if the next attempt of its session repeats it. */
+    /** True if the next attempt of its session is its retry. */
     boolean wasRetried;
+
+    /** The place of this attempt within its request, from 1. */
+    private int number = 1;
+    /** The attempts of its request after which a retry took another path. */
+    List<ReplayedTransaction> earlierPaths = List.of();
 
     /** The start and the duration on DSQL in the current window of the replay. */
     long startMicros;
@@ -134,11 +142,30 @@ public final class ReplayedTransaction {
     }
 
     /** Links it with the previous attempt of its session. */
-    public void follow(ReplayedTransaction previous, boolean isRetry) {
+    public void follow(ReplayedTransaction previous, boolean isRetry, boolean takesOtherPath) {
         own.pauseMicros = own.micros - previous.endMicros;
         if (isRetry) {
             previous.wasRetried = true;
             first = previous.first;
+            number = previous.number + 1;
+            earlierPaths = takesOtherPath && previous.earlierPaths.size() < PATHS_MAX
+                    ? Stream.concat(previous.earlierPaths.stream(), Stream.of(previous)).toList()
+                    : previous.earlierPaths;
         }
+    }
+
+    /** Returns the logged attempts that stand for the paths of its request, in their order. */
+    Stream<ReplayedTransaction> paths() {
+        return Stream.concat(earlierPaths.stream(), Stream.of(this));
+    }
+
+    /** Returns the logged attempt whose path an attempt of its request takes. {@code attempt} counts from 1. */
+    ReplayedTransaction path(int attempt) {
+        for (ReplayedTransaction each : earlierPaths) {
+            if (attempt <= each.number) {
+                return each;
+            }
+        }
+        return this;
     }
 }

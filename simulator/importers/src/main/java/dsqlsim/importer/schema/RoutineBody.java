@@ -88,6 +88,20 @@ public final class RoutineBody {
         return SqlTokens.of(language.equals("plpgsql") ? code : "");
     }
 
+    /** Returns the expression of a function that only returns one. Returns no tokens for any other routine. */
+    SqlTokens result() {
+        SqlTokens sql = SqlTokens.of(code);
+        if (sql.acceptAny(List.of("select", "begin return"))) {
+            SqlTokens value = sql.until(";");
+            sql.accept("end");
+            sql.accept(";");
+            if (sql.atEnd()) {
+                return value;
+            }
+        }
+        return SqlTokens.of("");
+    }
+
     public boolean setsKeyOf(SqlTable table) {
         return assignedColumns(table).stream()
                 .anyMatch(column -> table.isKeyColumn(column)

@@ -290,6 +290,9 @@ public final class SchemaReader {
             String name = sql.qualifiedName().name();
             sql.accept("as");
             schema.domains.put(name, schema.baseOf(DeclaredType.read(item, sql)));
+            if (sql.skipPast("default")) {
+                schema.domainDefaults.put(name, sql.copy());
+            }
             return;
         }
         if (sql.accept("statistics")) {

@@ -21,6 +21,8 @@ public final class SqlSchema {
     final List<SqlRoutine> routines = new ArrayList<>();
     /** The base type of each domain, by the domain's unqualified name. */
     final Map<String, DeclaredType> domains = new LinkedHashMap<>();
+    /** The default of each domain that has one, by the same name. */
+    final Map<String, SqlTokens> domainDefaults = new LinkedHashMap<>();
 
     /** The search path of a new session. */
     public SearchPath defaultPath = SearchPath.DEFAULT;
@@ -157,6 +159,8 @@ public final class SqlSchema {
             each.columns.remove(column);
             each.types.remove(column);
             each.constantDefaults.remove(column);
+            each.computedDefaults.remove(column);
+            each.generatedColumns.remove(column);
             each.foreignKeys.removeIf(key -> key.columns.contains(column));
             for (SqlIndex index : List.copyOf(each.indexes)) {
                 if (index.columns.contains(column) || index.otherColumns.contains(column)) {

@@ -99,6 +99,8 @@ public final class SqlTable {
     public final Map<String, SourceItem> statistics = new LinkedHashMap<>();
     /** The default of each column whose default is an integer or a string, as SQL. */
     public final Map<String, String> constantDefaults = new LinkedHashMap<>();
+    /** The default of each other column that has one. */
+    public final Map<String, SqlTokens> computedDefaults = new LinkedHashMap<>();
 
     public final List<SqlIndex> indexes = new ArrayList<>();
     public final List<ForeignKey> foreignKeys = new ArrayList<>();
@@ -203,6 +205,7 @@ public final class SqlTable {
         hasUnknownColumns |= source.hasUnknownColumns;
         if (withDefaults) {
             constantDefaults.putAll(source.constantDefaults);
+            computedDefaults.putAll(source.computedDefaults);
         }
     }
 
@@ -212,6 +215,7 @@ public final class SqlTable {
         Collections.replaceAll(generatedColumns, from, to);
         renameKey(types, from, to);
         renameKey(constantDefaults, from, to);
+        renameKey(computedDefaults, from, to);
         triggers.forEach(each -> Collections.replaceAll(each.columns, from, to));
         for (SqlIndex index : indexes) {
             Collections.replaceAll(index.columns, from, to);

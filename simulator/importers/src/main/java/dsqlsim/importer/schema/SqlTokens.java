@@ -9,6 +9,7 @@ import dsqlsim.sql.SqlToken.TokenType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A cursor over the tokens of a statement. Unquoted words are in lower case. Quoted names keep their quotes, and every kind of string
@@ -147,6 +148,15 @@ public final class SqlTokens {
     public SqlTokens until(String word) {
         int from = at;
         return new SqlTokens(tokens.subList(from, skipPast(word) ? at - 1 : at));
+    }
+
+    /** Consumes an expression up to the end or one of some words outside parentheses, and returns it. */
+    SqlTokens expressionBefore(Set<String> words) {
+        int from = at;
+        while (!atEnd() && (at == from || !words.contains(peek()))) {
+            skip();
+        }
+        return new SqlTokens(tokens.subList(from, at));
     }
 
     /** Returns true if a phrase occurs in the remaining tokens. */

@@ -1,6 +1,7 @@
 package dsqlsim.importer.statement;
 
 import com.google.common.collect.Maps;
+import dsqlsim.importer.schema.NewValues;
 import dsqlsim.importer.schema.SourceItem;
 import dsqlsim.importer.schema.SqlTable;
 import dsqlsim.importer.schema.SqlTable.UniqueKey;
@@ -97,7 +98,29 @@ final class InsertTranslator {
                 .flatMap(key -> key.columns().stream())
                 .filter(column -> !row.containsKey(column) || SqlValues.isNew(row.get(column)))
                 .forEach(generated::add);
+        table.keys().forEach(key -> checkGeneratedKey(table, key, row));
         writes.addReferences(table, row, Map.of());
+    }
+
+    /** The scenario takes a key with a generated column for a new one. That omits conflicts unless one column is known to be new. */
+    private void checkGeneratedKey(SqlTable table, UniqueKey key, Map<String, Expression> row) {
+        NewValues newValues = new NewValues(writes.session.tables.schema);
+        List<String> computed = key.columns().stream()
+                .filter(column -> !row.containsKey(column) || SqlValues.isNew(row.get(column)))
+                .toList();
+        for (String column : computed) {
+            SqlTokens value = row.containsKey(column)
+                    ? SqlTokens.of(row.get(column).toString())
+                    : table.computedDefaults.get(column);
+            // A column without a default is a serial, an identity or NULL.
+            if (value == null ? !table.generatedColumns.contains(column) : newValues.includes(value)) {
+                return;
+            }
+        }
+        if (!computed.isEmpty()) {
+            item.approximatedWithFewerConflicts("the key " + key + " of " + table.name + " is assumed to be new, but "
+                    + computed.getFirst() + " is not known to come from a sequence or a random value");
+        }
     }
 
     private void upsert(SqlTable table, Map<String, Expression> row, Insert insert) {

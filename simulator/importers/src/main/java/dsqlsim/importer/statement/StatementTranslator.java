@@ -3,6 +3,7 @@ package dsqlsim.importer.statement;
 import static dsqlsim.importer.schema.UnsupportedSql.WRITE_STEPS;
 
 import dsqlsim.expression.Expression.Literal;
+import dsqlsim.importer.schema.NewValues;
 import dsqlsim.importer.schema.SourceItem;
 import dsqlsim.importer.schema.SqlLiterals;
 import dsqlsim.importer.schema.SqlParser;
@@ -116,7 +117,8 @@ public final class StatementTranslator {
                 String name = SqlTokens.identifier(column.getColumnName());
                 variables.setByQuery(prefix + (alias == null ? name : alias), query, keys.of(name), condition);
             } else if (value instanceof Function function
-                    && function.getName().matches("(?i)nextval|currval|lastval|.*uuid.*")) {
+                    && (function.getName().matches("(?i)currval|lastval")
+                            || new NewValues(session.tables.schema).includes(SqlTokens.of(function.toString())))) {
                 String name = alias == null ? SqlTokens.identifier(function.getName()) : alias;
                 variables.setByQuery(prefix + name, query, keys.newKey(), condition);
             } else if (alias != null) {
