@@ -206,7 +206,9 @@ class StoredDataTest {
     @MethodSource("commits")
     void scenariosAndTheirNamesAreAccepted(String commit) throws IOException {
         unpack(commit);
-        exitsWith("0", "check " + String.join(" ", files("([^/]*|(bundled|assess-.*|search-.*|review)/.*)(?<!stack)\\.yaml")));
+        exitsWith(
+                "0",
+                "check " + String.join(" ", files("([^/]*|(bundled|assess-.*|search-.*|review)/.*)(?<!stack)\\.yaml")));
         for (String file : files("settings.txt")) {
             assertThat(Files.readAllLines(FOLDER.resolve(file)))
                     .allMatch(id -> Ledger.ids().contains(id) || RetiredSettings.IDS.contains(id));

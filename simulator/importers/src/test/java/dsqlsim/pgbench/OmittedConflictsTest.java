@@ -164,8 +164,11 @@ class OmittedConflictsTest {
             }
             log.run("COMMIT");
         }
-        LogImport imported = new LogImport(List.of(new SqlFile("schema.sql", SampleLog.SCHEMA, 1)), null).withoutSimulation();
-        imported.read("app.log", new ByteArrayInputStream(log.stderr(SampleLog.RDS, false, true).getBytes(UTF_8)));
+        LogImport imported =
+                new LogImport(List.of(new SqlFile("schema.sql", SampleLog.SCHEMA, 1)), null).withoutSimulation();
+        imported.read(
+                "app.log",
+                new ByteArrayInputStream(log.stderr(SampleLog.RDS, false, true).getBytes(UTF_8)));
         assertBoundsAreOpen(imported, !cause.equals("nothing"));
     }
 

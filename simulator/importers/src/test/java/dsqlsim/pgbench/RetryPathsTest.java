@@ -29,7 +29,10 @@ class RetryPathsTest {
         for (int round = 0; round < ROUNDS; round++) {
             int row = rowOfRound.applyAsInt(round);
             for (int session = 0; session < 3; session++) {
-                log.at(20_000L * round + session, session).run(BEGIN).run(READ, row).pause(30);
+                log.at(20_000L * round + session, session)
+                        .run(BEGIN)
+                        .run(READ, row)
+                        .pause(30);
                 if (session == round % 3) {
                     log.run(UPDATE, row).run("COMMIT");
                 } else {
@@ -45,7 +48,8 @@ class RetryPathsTest {
     @CsvSource({"ROLLBACK, 30", "COMMIT, 30", "COMMIT, 1"})
     void aRetryMayReadAndLeave(String end, int rows) throws InvalidScenario {
         LogImport imported = imported(
-                round -> round % rows, (row, _) -> log.pause(10).run(BEGIN).run(READ, row).run(end));
+                round -> round % rows,
+                (row, _) -> log.pause(10).run(BEGIN).run(READ, row).run(end));
         MigrationReport report = imported.report().dsql();
 
         assertThat(report.showsRetries()).isTrue();
@@ -61,7 +65,11 @@ class RetryPathsTest {
     void aRetryMayWriteAnotherRow() throws InvalidScenario {
         LogImport imported = imported(
                 round -> round,
-                (row, session) -> log.pause(10).run(BEGIN).run(READ, row).run(UPDATE, 100 + 3 * row + session).run("COMMIT"));
+                (row, session) -> log.pause(10)
+                        .run(BEGIN)
+                        .run(READ, row)
+                        .run(UPDATE, 100 + 3 * row + session)
+                        .run("COMMIT"));
 
         assertThat(imported.report().dsql().logged().failedShare()).isZero();
         assertThat(imported.scenario("out", null, true)).contains("attempts: unlimited", "weight: 90");
@@ -71,8 +79,11 @@ class RetryPathsTest {
     void aWriteThatOnlyRetriesRunIsAnOpenFinding() throws InvalidScenario {
         LogImport imported = imported(
                 round -> round,
-                (row, _) -> log.pause(10).run(BEGIN).run(READ, row)
-                        .run("UPDATE doc SET body = 'waiting' WHERE tenant = 1 AND id = 1").run("COMMIT"));
+                (row, _) -> log.pause(10)
+                        .run(BEGIN)
+                        .run(READ, row)
+                        .run("UPDATE doc SET body = 'waiting' WHERE tenant = 1 AND id = 1")
+                        .run("COMMIT"));
 
         assertThat(imported.scenario("out", null, true)).contains("omitted-conflicts", "only as retries");
     }
@@ -109,7 +120,10 @@ class RetryPathsTest {
     @ParameterizedTest
     @CsvSource({"1000, 10", "0, 10000"})
     void theNextRequestIsNoRetry(int rowOffset, int pause) throws InvalidScenario {
-        LogImport imported = imported(round -> round, (row, _) -> log.pause(pause).run(BEGIN).run(READ, row + rowOffset).run("COMMIT"));
+        LogImport imported = imported(
+                round -> round,
+                (row, _) ->
+                        log.pause(pause).run(BEGIN).run(READ, row + rowOffset).run("COMMIT"));
 
         assertThat(imported.report().dsql().showsRetries()).isFalse();
         assertThat(imported.scenario("out", null, true)).contains("retry: none");

@@ -235,7 +235,8 @@ final class Serving {
         ClusterConsole events =
                 new ClusterConsole(flags.isolate ? "[" + name + "] " : "", console, this::warn, databases);
         long limit = TimeUnit.SECONDS.toNanos(flags.statementLimitSeconds);
-        ServeOptions options = new ServeOptions(inputs.rules, limit, new SecureRandom().nextLong(), events, flags.fast, flags.probes);
+        ServeOptions options =
+                new ServeOptions(inputs.rules, limit, new SecureRandom().nextLong(), events, flags.fast, flags.probes);
         return new ClusterThread(inputs.scenario, options, databases, name, events::warn, endNanos);
     }
 

@@ -105,8 +105,8 @@ public final class LoggedLoad {
         long pause = attempt.startMicros - previous.endMicros;
         boolean repeats = attempt.repeats(previous);
         boolean beginsAlike = attempt.beginsLike(previous);
-        ChanceRepeats chance =
-                chanceByFirstStatement.computeIfAbsent(previous.firstStep().place().template(), _ -> new ChanceRepeats());
+        ChanceRepeats chance = chanceByFirstStatement.computeIfAbsent(
+                previous.firstStep().place().template(), _ -> new ChanceRepeats());
         pauses.addValue((double) pause);
         if (previous.ending != AttemptEnding.CONFLICT) {
             pausesAfterCommit.addValue((double) pause);
@@ -218,10 +218,14 @@ public final class LoggedLoad {
      */
     public boolean dropsRetryLimit() {
         double escaping = escapes / (double) Math.max(1, backoffs.getN());
-        return retries()
-                && (showsRetryLimit()
-                        ? StrictMath.pow(1 - escaping, attemptsMax() - 1) < FAILURES_SHARE_MIN
-                        : escaping >= ESCAPES_SHARE_MIN);
+        if (!retries() || !showsRetryLimit()) {
+            return retries() && escaping >= ESCAPES_SHARE_MIN;
+        }
+        double neverEscaping = 1;
+        for (int attempt = 1; attempt < attemptsMax(); attempt++) {
+            neverEscaping *= 1 - escaping;
+        }
+        return neverEscaping < FAILURES_SHARE_MIN;
     }
 
     /** Returns true if some request has used up its attempts. */

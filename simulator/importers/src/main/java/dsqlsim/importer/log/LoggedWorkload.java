@@ -147,7 +147,9 @@ public final class LoggedWorkload implements ImportedMix {
         if (type.replayed().omitsRows) {
             return Optional.of("the keys of some rows are unknown");
         }
-        if (load.retries() && type.attempts() - type.retries() < 1 && locking(type).anyMatch(each -> !each.inserts())) {
+        if (load.retries()
+                && type.attempts() - type.retries() < 1
+                && locking(type).anyMatch(each -> !each.inserts())) {
             return Optional.of("they run only as retries of other types, and a simulated retry repeats its own rows");
         }
         if (locking(type).anyMatch(each -> !each.inserts() && ambiguousTables.contains(each.table()))) {

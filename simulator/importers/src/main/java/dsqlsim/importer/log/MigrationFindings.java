@@ -79,14 +79,17 @@ public final class MigrationFindings {
                     ? workload.hiddenConflicts(type)
                     : LoggedWorkload.locking(type).findAny().map(_ -> "the scenario omits these types");
             if (type.omittingStatement().isEmpty()) {
-                reason.ifPresent(each -> typesByReason.computeIfAbsent(each, _ -> new ArrayList<>()).add(type.name));
+                reason.ifPresent(each -> typesByReason
+                        .computeIfAbsent(each, _ -> new ArrayList<>())
+                        .add(type.name));
             }
         }
         List<String> sentences = new ArrayList<>();
         typesByReason.forEach((reason, names) -> sentences.add(
                 "the scenario can predict too few aborts of " + ObservedType.listed(names) + ", because " + reason));
         if (traffic.shapes.others.attempts > 0) {
-            sentences.add("the scenario can predict too few aborts, because the log has more types than the import keeps");
+            sentences.add(
+                    "the scenario can predict too few aborts, because the log has more types than the import keeps");
         }
         if (traffic.load.dropsRetryLimit() && traffic.load.showsRetryLimit()) {
             sentences.add("some logged requests use up their attempts, but the scenario needs unlimited attempts");

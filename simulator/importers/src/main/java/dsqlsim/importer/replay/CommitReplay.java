@@ -154,7 +154,8 @@ public final class CommitReplay {
                 });
                 long loggedMicros = each.endMicros - start(each).micros;
                 cycles += (double) (loggedMicros + clients.thinkMicros());
-                change += (double) (each.paths().mapToLong(path -> path.durationMicros).sum() - loggedMicros);
+                change += (double)
+                        (each.paths().mapToLong(path -> path.durationMicros).sum() - loggedMicros);
                 each.path(1).tally.transactions++;
                 if (each.wasAborted) {
                     logged.fail();
@@ -210,7 +211,8 @@ public final class CommitReplay {
         /** Links each claim with its row. A row that only one session uses cannot conflict, so its claims are dropped. */
         private void findRows() {
             Map<Long, ReplayedRow> rows = new LinkedHashMap<>();
-            List<ReplayedTransaction> paths = transactions.stream().flatMap(ReplayedTransaction::paths).toList();
+            List<ReplayedTransaction> paths =
+                    transactions.stream().flatMap(ReplayedTransaction::paths).toList();
             for (ReplayedTransaction transaction : paths) {
                 for (RowClaim claim : transaction.claims) {
                     claim.row = rows.computeIfAbsent(claim.code, any -> new ReplayedRow());

@@ -149,7 +149,8 @@ public final class ReplayedTransaction {
             first = previous.first;
             number = previous.number + 1;
             earlierPaths = takesOtherPath && previous.earlierPaths.size() < PATHS_MAX
-                    ? Stream.concat(previous.earlierPaths.stream(), Stream.of(previous)).toList()
+                    ? Stream.concat(previous.earlierPaths.stream(), Stream.of(previous))
+                            .toList()
                     : previous.earlierPaths;
         }
     }

@@ -18,7 +18,18 @@ public final class NewValues {
             "md5 sha256 encode lower upper replace lpad to_char to_hex format concat concat_ws floor ceil round trunc");
 
     private static final List<String> WIDE_TYPES = List.of(
-            "text", "citext", "varchar", "character varying", "uuid", "bytea", "int", "int4", "integer", "int8", "bigint", "numeric");
+            "text",
+            "citext",
+            "varchar",
+            "character varying",
+            "uuid",
+            "bytea",
+            "int",
+            "int4",
+            "integer",
+            "int8",
+            "bigint",
+            "numeric");
 
     /** A random value with fewer possibilities than this repeats in an ordinary table. */
     private static final BigDecimal POSSIBILITIES_MIN = new BigDecimal("1e9");
@@ -79,9 +90,7 @@ public final class NewValues {
         }
         List<SqlTokens> arguments = sql.group();
         if (arguments.isEmpty() && name.equals("random")) {
-            return sql.acceptAny(List.of("* (", "*"))
-                    ? consumesFactor(sql)
-                    : sql.atEnd() || sql.accept(":: text");
+            return sql.acceptAny(List.of("* (", "*")) ? consumesFactor(sql) : sql.atEnd() || sql.accept(":: text");
         }
         return RANDOM.contains(name) || ORDERED.contains(name) || isNewCall(name, arguments, depth);
     }

@@ -148,8 +148,9 @@ final class FailureEpisode {
      */
     private boolean triesAnotherEndpoint() {
         NavigableSet<Long> logins = loginTimes(0, NEVER).boxed().collect(toCollection(TreeSet::new));
-        return failures.stream().allMatch(each -> !logins.subSet(each.sentAt(), each.endedAt() + STALL_NANOS)
-                        .isEmpty())
+        return failures.stream()
+                        .allMatch(each -> !logins.subSet(each.sentAt(), each.endedAt() + STALL_NANOS)
+                                .isEmpty())
                 && (followAtOnce(logins) || riseByTheFailures());
     }
 
