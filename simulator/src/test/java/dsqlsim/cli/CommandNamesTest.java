@@ -50,6 +50,16 @@ class CommandNamesTest {
 
     @Test
     @Tag("slow")
+    void helpFollowsEveryNameOfANestedCommand() {
+        assertThat(output("help", "import", "cloudformation"))
+                .contains("--parameters")
+                .isEqualTo(output("import", "cloudformation", "--help"));
+        assertThat(commandLine().execute("help", "import", "cloudformaton")).isEqualTo(2);
+        assertThat(err.toString()).contains("unknown command 'cloudformaton'", "'cloudformation'");
+    }
+
+    @Test
+    @Tag("slow")
     void groupedHelpListsEveryOptionOnce() {
         assertThat(output("help", "run")).containsSubsequence("Reports:", "--html", "Repetition:", "--batches");
         commandLine()
