@@ -84,6 +84,21 @@ class ResultJsonTest {
     }
 
     @Test
+    void refusesAValueOfAnotherTypeWithItsPath() {
+        String text = ResultJson.write(Sample.regionIsolation());
+        for (String seed : List.of("1.5", "\"1\"", "\"\"", "true", "null", "[1]")) {
+            assertThatThrownBy(() -> ResultJson.read(text.replaceFirst("\"seed\": \\d+", "\"seed\": " + seed)))
+                    .as(seed)
+                    .hasMessageEndingWith(".seed' is missing or has an invalid value");
+        }
+        for (String name : List.of("1", "1.5", "true")) {
+            assertThatThrownBy(() -> ResultJson.read(text.replaceFirst("\"region-isolation\"", name)))
+                    .as(name)
+                    .hasMessageContaining("'scenario.name'");
+        }
+    }
+
+    @Test
     void keysOfLaterVersionsAreIgnored() throws UnreadableResultException {
         String text = ResultJson.write(Sample.regionIsolation());
         String later = text.replaceFirst("\\{", "{ \"colour\": \"blue\",");

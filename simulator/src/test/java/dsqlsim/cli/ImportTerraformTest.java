@@ -62,11 +62,11 @@ class ImportTerraformTest {
     }
 
     @Test
-    void anIndexCanBeDeeplyNested() throws IOException {
+    void aDeeplyNestedIndexIsRefused() throws IOException {
         String index = "\"index\": " + "[".repeat(600) + "]".repeat(600);
         String state = Files.readString(plan("state")).replaceFirst("\"mode\":", index + ", \"mode\":");
-        assertThat(run(Files.writeString(folder.resolve("deep.json"), state)).status())
-                .isZero();
+        assertThat(run(Files.writeString(folder.resolve("deep.json"), state)).refusal())
+                .contains("index' must be a whole number or a string");
     }
 
     @Test

@@ -29,6 +29,7 @@ import tools.jackson.databind.ser.std.StdScalarSerializer;
 public final class ResultJson {
     private static final ObjectMapper MAPPER = JsonFormat.mapper()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES) // Later versions of format 1 may add keys.
+            .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .addModule(new SimpleModule()
                     .addSerializer(Double.class, new Finite())
                     .addSerializer(double.class, new Finite()))

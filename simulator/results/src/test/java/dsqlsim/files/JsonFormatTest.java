@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -35,6 +36,13 @@ class JsonFormatTest {
     void refusesAnUnknownKey() {
         assertThatThrownBy(() -> JSON.readValue("{\"other\": 1}", Stored.class))
                 .isInstanceOf(UnrecognizedPropertyException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"count, 1.5", "count, '\"1\"'", "count, true", "name, 1", "name, false", "unit, 0"})
+    void refusesAValueOfAnotherType(String key, String value) {
+        assertThatThrownBy(() -> JSON.readValue("{\"" + key + "\": " + value + "}", Stored.class))
+                .isInstanceOf(MismatchedInputException.class);
     }
 
     @Test

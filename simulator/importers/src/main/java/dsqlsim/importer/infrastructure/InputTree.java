@@ -114,11 +114,6 @@ final class InputTree {
         return json(JSON, file, text, advice);
     }
 
-    /** Returns a node as JSON. {@code JsonNode.toString} fails at a nesting depth that the reader accepts. */
-    static String written(JsonNode node) {
-        return JSON.writeValueAsString(node);
-    }
-
     private static JsonNode json(JsonMapper mapper, String file, String text, String advice) {
         try {
             return mapper.readTree(text);

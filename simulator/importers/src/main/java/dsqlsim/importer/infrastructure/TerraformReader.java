@@ -74,6 +74,9 @@ public final class TerraformReader {
     }
 
     private void read(Map<String, String> regions, ResourceInventory inventory) {
+        if (root.isObject()) {
+            new TerraformShape(file).check(root);
+        }
         if (!root.path("format_version").asString("").matches("[01]\\.\\d+")) {
             String what = root.has("lineage") ? "this is a raw state file" : "this is not a plan or state of format 1";
             throw new MissingInput(file, 0, 0, what + ADVICE);
@@ -158,7 +161,7 @@ public final class TerraformReader {
                 JsonFormat.text(module),
                 JsonFormat.text(resource.path("type")),
                 JsonFormat.text(resource.path("name")),
-                resource.has("index") ? "[" + InputTree.written(resource.get("index")) + "]" : "",
+                resource.has("index") ? "[" + resource.get("index") + "]" : "",
                 values,
                 change.path("after_unknown"),
                 sensitive);
