@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An imported system passes the loss of a region if every link of its recovery works, and does not pass if one is broken. */
+/** An imported system passes the loss of a region or of its application if every link of its recovery works, and does not pass if one is broken. */
 @Tag("slow")
 @Tag("campaign")
 class BrokenLinkTest {
@@ -29,7 +29,7 @@ class BrokenLinkTest {
     /** The sample is a shared health check. */
     static LongStream seeds() {
         long first = (long) Campaign.firstSeed() + RecoverableSystem.BrokenLink.SHARED_CHECK.ordinal();
-        return LongStream.range(first, first + Integer.getInteger("dsqlsim.links", Campaign.size(1, 68, 680)));
+        return LongStream.range(first, first + Integer.getInteger("dsqlsim.links", Campaign.size(1, 90, 900)));
     }
 
     @ParameterizedTest(name = "seed {0}")

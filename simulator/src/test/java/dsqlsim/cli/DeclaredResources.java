@@ -148,6 +148,11 @@ final class DeclaredResources {
             return JSON.createArrayNode()
                     .addAll(list.stream().map(each -> tree(each, references)).toList());
         }
+        if (value instanceof Map<?, ?> map) {
+            ObjectNode object = JSON.createObjectNode();
+            map.forEach((key, each) -> object.set(key.toString(), tree(each, references)));
+            return object;
+        }
         return JSON.valueToTree(value instanceof ResourceReference reference ? references.apply(reference) : value);
     }
 

@@ -154,6 +154,38 @@ class ImportedAlarmsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"SlidingWindow, false", "WallClockWindow, true"})
+    void aMonitorOfAWallClockAlarmIsOpen(String window, boolean isOpen) throws IOException {
+        String text = filled(TEMPLATE, "us-east-1", "AWS/Route53 HealthCheckStatus Less missing", false, "Type: HTTPS")
+                .replace("Period: 60,", "Period: 60, EvaluationWindow: {" + window + ": {}},");
+        InfrastructureRun run = InfrastructureRun.of(
+                "cloudformation", Files.writeString(folder.resolve("stack.yaml"), text) + "@us-east-1,eu-west-2");
+        assertThat(run.scenario().around().monitors()).hasSize(1);
+        assertThat(run.text().contains("finding: unverified-alarm")).isEqualTo(isOpen);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Period: 10 | period=60",
+                "Period: 60, ExtendedStatistic: p99 | extended_statistic=none",
+                "Metrics: [{Id: m}] | metric_query=none",
+                "Period: 60, DatapointsToAlarm: 1 | datapoints_to_alarm=2"
+            })
+    void route53RefusesAnAlarmAlsoForAnInvertedCheck(String properties, String answer) throws IOException {
+        for (boolean isInverted : List.of(false, true)) {
+            String check = "Type: CLOUDWATCH_METRIC, AlarmIdentifier: {Name: !Ref Alarm}, Inverted: " + isInverted;
+            String text = filled(TEMPLATE, "eu-west-1", "Shop Baskets Less breaching", false, check)
+                    .replace("Period: 60", properties);
+            Path template = Files.writeString(folder.resolve("stack.yaml"), text);
+            assertThat(InfrastructureRun.of("cloudformation", template + "@eu-west-1,eu-west-2")
+                            .refusal())
+                    .contains("unsupported-alarm", "Alarm@eu-west-1." + answer);
+        }
+    }
+
     @Test
     void theCheckOfAStandbysAliasDoesNotDenyTheSettings() throws IOException {
         InfrastructureRun run = imports(

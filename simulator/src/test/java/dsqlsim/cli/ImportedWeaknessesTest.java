@@ -114,9 +114,9 @@ class ImportedWeaknessesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "HTTPS | 2 | {standby: us-east-2, capacity: 25%, switch: dns}",
+                "HTTPS | 2 | {standby: us-east-2, switch: dns}",
                 "TCP | 0 | {standby: us-east-2, capacity: 0%, switch: dns, probe: shallow}",
-                "RECOVERY_CONTROL | 9 | {standby: us-east-2, capacity: 100%, switch: operator}"
+                "RECOVERY_CONTROL | 9 | {standby: us-east-2, switch: operator}"
             })
     void recordsOfLoadBalancersMoveTheUsersAndNotTheConnections(String check, int tasks, String expected)
             throws IOException {
@@ -137,10 +137,10 @@ class ImportedWeaknessesTest {
                 application("HTTPS", ", 'desired_count': 2")
                         .text()
                         .replace("switch: dns", "switch: dns, scale-up: 4m"));
-        application("HTTPS", ", 'desired_count': 4");
+        application("HTTPS", ", 'desired_count': 0");
         Object[] again = {"terraform", folder.resolve("plan.json"), "--region=us-east-1", "--into", first};
         assertThat(InfrastructureRun.of(again).settings())
-                .contains("application: {standby: us-east-2, capacity: 50%, switch: dns, scale-up: 4m}");
+                .contains("application: {standby: us-east-2, capacity: 0%, switch: dns, scale-up: 4m}");
 
         Files.writeString(first, terraform(PEERED).text());
         assertThat(InfrastructureRun.of(again).text()).containsOnlyOnce("# Where does the application run");

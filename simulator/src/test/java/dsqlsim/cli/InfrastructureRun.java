@@ -19,7 +19,7 @@ record InfrastructureRun(int status, String text, String messages) {
     private static final String READABLE =
             "aurora[.](acu-range|reader-tiers|readers|reader-restart|proxy-wait)|rds[.](multi-az-instance|deployment|backup-replication)"
                     + "|application[.](health-check|keep-alive)|backup[.]start-window"
-                    + "|aurora-global[.](headless|db-rpo|db-rpo-in|write-forwarding)|engine[.](capacity|max-connections)|routing[.]dns-ttl"
+                    + "|aurora-global[.](headless|db-rpo|db-rpo-in|write-forwarding|endpoint|repoint)|engine[.](capacity|max-connections)|routing[.]dns-ttl"
                     + "|backup[.](every|retention|copy-to|point-in-time|point-in-time-window)|cost[.](acu-least-global|aurora-io-price)"
                     + "|route53[.](interval|failure-threshold|probe|checkers|unchecked)";
 

@@ -4,9 +4,11 @@ import com.google.common.collect.ImmutableList;
 import dsqlsim.cli.DeclaredResources.DeclaredResource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import tools.jackson.databind.ObjectMapper;
 
 /** Generates a system that survives the loss of its first region, and the same system with one link of that recovery broken. */
 final class RecoverableSystem {
@@ -25,6 +27,14 @@ final class RecoverableSystem {
         TARGET_HEALTH,
         /** The health of the target, beside a check that an outage does not change. */
         TARGET_HEALTH_AND_BLIND_CHECK
+    }
+
+    /** The endpoint that the application of an unbroken system names. */
+    enum WorkingEndpoint {
+        HIDDEN,
+        OWN,
+        /** DSQL has no global endpoint, so its application names the own one. */
+        GLOBAL
     }
 
     /** The ways to break a recovery. Each applies to systems with one of its signals, or to all if it names none. */
@@ -62,7 +72,19 @@ final class RecoverableSystem {
         STANDBY_CHECK_OF_UNRELATED_HOST(RecordSignal.PROBE, RecordSignal.CALCULATED),
         ALARM_ON_IDLE_STANDBY(RecordSignal.ALARM),
         ALARM_ON_LAG_OF_STANDBY(RecordSignal.ALARM),
-        REPEATED_SET_IDENTIFIER;
+        REPEATED_SET_IDENTIFIER,
+        ALL_NAME_FIRST_CLUSTER,
+        STANDBY_NAMES_FIRST_CLUSTER,
+        PARAMETER_NAMES_FIRST_CLUSTER,
+        STANDBY_NAMES_READER,
+        /** Only the application stops, so the standby's own cluster stays a secondary. */
+        STANDBY_NAMES_SECONDARY(RecordSignal.TARGET_HEALTH),
+        STANDBY_WITH_FEWER_INSTANCES(RecordSignal.TARGET_HEALTH, RecordSignal.TARGET_HEALTH_AND_BLIND_CHECK),
+        ALARM_OF_HIGH_RESOLUTION(RecordSignal.ALARM),
+        ALARM_ON_PERCENTILE(RecordSignal.ALARM),
+        ALARM_ON_METRIC_MATH(RecordSignal.ALARM),
+        ALARM_ON_WALL_CLOCK(RecordSignal.ALARM),
+        WRITES_BESIDE_OWN_READER;
 
         private final ImmutableList<RecordSignal> signals;
 
@@ -87,7 +109,11 @@ final class RecoverableSystem {
     private final boolean checksStandby;
     private final int failures;
     private final int ttl;
+    private final WorkingEndpoint endpoint;
+    private final boolean namesLiterally;
 
+    private final List<DeclaredResource> clusters = new ArrayList<>();
+    private DeclaredResource global;
     private DeclaredResources files;
     private Optional<BrokenLink> broken;
 
@@ -98,7 +124,11 @@ final class RecoverableSystem {
         regions = pick(random, REGION_SETS);
         isDsql = switch (link) {
             case NEVER_PEERED, ONE_SIDED_PEERING, OTHER_WITNESS -> true;
-            case OTHER_VERSION, SMALL_SECONDARY -> false;
+            case OTHER_VERSION,
+                    SMALL_SECONDARY,
+                    STANDBY_NAMES_READER,
+                    STANDBY_NAMES_SECONDARY,
+                    WRITES_BESIDE_OWN_READER -> false;
             default -> random.nextBoolean();
         };
         signal = pick(random, link.signals);
@@ -110,6 +140,12 @@ final class RecoverableSystem {
         checksStandby = policy.equals("latency") || random.nextBoolean();
         failures = 2 + random.nextInt(2);
         ttl = pick(random, List.of(5, 30, 60));
+        endpoint = stopsOnlyApplication() ? WorkingEndpoint.GLOBAL : pick(random, List.of(WorkingEndpoint.values()));
+        namesLiterally = random.nextBoolean();
+    }
+
+    private boolean stopsOnlyApplication() {
+        return link == BrokenLink.STANDBY_NAMES_SECONDARY;
     }
 
     private static <T> T pick(Random random, List<T> choices) {
@@ -120,30 +156,38 @@ final class RecoverableSystem {
         return signal == RecordSignal.TARGET_HEALTH || signal == RecordSignal.TARGET_HEALTH_AND_BLIND_CHECK;
     }
 
-    /** Returns the scenario to import into. It loses the first region. */
+    /** Returns the scenario to import into. It loses the first region, or the application there. */
     String scenario() {
         return """
                 dsqlsim: 1
                 duration: 270s
                 topology: {architecture: %s, regions: [%s, %s]%s}
                 workload: [{name: web, region: %2$s, arrivals: 1/s, timeout: 2s, transactions: {writes: 1}%s}]
-                faults: [{id: lost, at: 10s, region-outage: %2$s}]
-                objectives: {region: {rto: 4m}}
+                faults: [{id: lost, at: 10s, %s}]
+                objectives: {rto: 4m}
                 """.formatted(
                                 isDsql ? "dsql-multi-region" : "aurora-global",
                                 regions.get(0),
                                 regions.get(1),
                                 isDsql ? ", witness: " + regions.get(2) : "",
-                                target == RecordTarget.DATABASE ? ", application: external" : "")
-                + (isDsql ? "" : "operations: [{at: 20s, failover: {to: " + regions.get(1) + "}}]\n");
+                                target == RecordTarget.DATABASE ? ", application: external" : "",
+                                stopsOnlyApplication()
+                                        ? "crash: {role: application, region: " + regions.get(0) + "}"
+                                        : "region-outage: " + regions.get(0))
+                + (isDsql || stopsOnlyApplication()
+                        ? ""
+                        : "operations: [{at: 20s, failover: {to: " + regions.get(1) + "}}]\n");
     }
 
     DeclaredResources resources(boolean isBroken) {
         files = new DeclaredResources();
+        clusters.clear();
         broken = Optional.of(link).filter(each -> isBroken);
         if (isDsql) {
             dsql();
         } else {
+            global = files.add("Global", regions.get(0), "aws_rds_global_cluster", "AWS::RDS::GlobalCluster")
+                    .set("global_cluster_identifier", "GlobalClusterIdentifier", "shop");
             aurora(0);
             aurora(1);
         }
@@ -173,7 +217,6 @@ final class RecoverableSystem {
     }
 
     private void dsql() {
-        List<DeclaredResource> clusters = new ArrayList<>();
         for (int side = 0; side < 2; side++) {
             clusters.add(files.add("Cluster", regions.get(side), "aws_dsql_cluster", "AWS::DSQL::Cluster")
                     .set(
@@ -208,6 +251,7 @@ final class RecoverableSystem {
                 .set("engine_version", "EngineVersion", version)
                 .set("global_cluster_identifier", "GlobalClusterIdentifier", "shop")
                 .set("master_username", "MasterUsername", side == 0 ? "app" : null);
+        clusters.add(cluster);
         String size = side == 1 && has(BrokenLink.SMALL_SECONDARY) ? "db.r6g.large" : "db.r6g.2xlarge";
         files.add("Instance", regions.get(side), "aws_rds_cluster_instance", "AWS::RDS::DBInstance")
                 .set("cluster_identifier", "DBClusterIdentifier", cluster.get("id", ""))
@@ -217,6 +261,12 @@ final class RecoverableSystem {
     /** Declares the application of a region, and returns the host that its record leads to. */
     private Object host(int side) {
         String region = regions.get(side);
+        boolean hasTasks = target == RecordTarget.BALANCER && !has(BrokenLink.TARGET_HEALTH_OF_API);
+        Map<String, Object> variables = variables(side);
+        if (!hasTasks) {
+            files.add("Function", region, "aws_lambda_function", "AWS::Lambda::Function")
+                    .set("environment.variables", "Environment.Variables", variables);
+        }
         if (target == RecordTarget.DATABASE) {
             return "db." + region + ".example.com";
         }
@@ -229,17 +279,82 @@ final class RecoverableSystem {
                     .set("health_check.unhealthy_threshold", "UnhealthyThresholdCount", failures);
         }
         if (side == 0 || !has(BrokenLink.STANDBY_WITHOUT_SERVICE)) {
+            List<?> containers = List.of(Map.of(
+                    "Environment",
+                    variables.entrySet().stream()
+                            .map(each -> Map.of("Name", each.getKey(), "Value", each.getValue()))
+                            .toList()));
+            // Terraform has the containers as one text, which is unknown if it holds a reference.
+            boolean isKnown = variables.values().stream().allMatch(String.class::isInstance);
+            DeclaredResource task = files.add("Task", region, "aws_ecs_task_definition", "AWS::ECS::TaskDefinition")
+                    .set(
+                            "container_definitions",
+                            "",
+                            isKnown ? new ObjectMapper().writeValueAsString(containers) : containers)
+                    .set("", "ContainerDefinitions", containers);
+            int standbyTasks = has(BrokenLink.STANDBY_WITH_FEWER_INSTANCES) ? 2 : 3;
             files.add("Service", region, "aws_ecs_service", "AWS::ECS::Service")
+                    .set("task_definition", "TaskDefinition", task.get("arn", ""))
                     .set(
                             "desired_count",
                             "DesiredCount",
-                            side == 1 && has(BrokenLink.STANDBY_WITHOUT_INSTANCES) ? 0 : 3);
+                            side == 0 ? 3 : has(BrokenLink.STANDBY_WITHOUT_INSTANCES) ? 0 : standbyTasks);
         }
         boolean isInternal = side == 1 && has(BrokenLink.INTERNAL_STANDBY);
         return files.add("Balancer", region, "aws_lb", "AWS::ElasticLoadBalancingV2::LoadBalancer")
                 .set("internal", "", isInternal)
                 .set("", "Scheme", isInternal ? "internal" : "internet-facing")
                 .get("dns_name", "DNSName");
+    }
+
+    /** Returns the environment of a region's application. */
+    private Map<String, Object> variables(int side) {
+        if (has(BrokenLink.PARAMETER_NAMES_FIRST_CLUSTER)) {
+            return Map.of(
+                    "HOST_PARAMETER",
+                    files.add("Parameter", regions.get(side), "aws_ssm_parameter", "AWS::SSM::Parameter")
+                            .set("value", "Value", writer(0))
+                            .get("arn", ""));
+        }
+        if (has(BrokenLink.ALL_NAME_FIRST_CLUSTER) || (side == 1 && has(BrokenLink.STANDBY_NAMES_FIRST_CLUSTER))) {
+            return Map.of("HOST", writer(0));
+        }
+        if (side == 1 && has(BrokenLink.WRITES_BESIDE_OWN_READER)) {
+            return Map.of("HOST", writer(0), "READER", reader(1));
+        }
+        if (side == 1 && has(BrokenLink.STANDBY_NAMES_READER)) {
+            return Map.of("HOST", reader(1));
+        }
+        if (has(BrokenLink.STANDBY_NAMES_SECONDARY)) {
+            return Map.of("HOST", writer(side));
+        }
+        if (endpoint == WorkingEndpoint.HIDDEN) {
+            return Map.of("HOST", target == RecordTarget.DATABASE ? NAME : "");
+        }
+        return endpoint == WorkingEndpoint.OWN || isDsql
+                ? Map.of("HOST", writer(side))
+                : Map.of("HOST", globalWriter(), "READER", reader(side));
+    }
+
+    private Object globalWriter() {
+        return namesLiterally
+                ? "shop.global-g1.global.rds.amazonaws.com"
+                : global.get("endpoint", "GlobalEndpoint.Address");
+    }
+
+    private Object writer(int side) {
+        if (namesLiterally) {
+            return isDsql
+                    ? "c.dsql." + regions.get(side) + ".on.aws"
+                    : "postgres://app@c.cluster-x1." + regions.get(side) + ".rds.amazonaws.com:5432/shop";
+        }
+        return clusters.get(side).get(isDsql ? "identifier" : "endpoint", isDsql ? "Endpoint" : "Endpoint.Address");
+    }
+
+    private Object reader(int side) {
+        return namesLiterally
+                ? "c.cluster-ro-x1." + regions.get(side) + ".rds.amazonaws.com"
+                : clusters.get(side).get("reader_endpoint", "ReadEndpoint.Address");
     }
 
     /** Returns the id of a record's health check, or null without one. */
@@ -324,7 +439,16 @@ final class RecoverableSystem {
                 .set("metric_name", "MetricName", metric[1])
                 .set("comparison_operator", "ComparisonOperator", rises ? "GreaterThanThreshold" : "LessThanThreshold")
                 .set("threshold", "Threshold", has(BrokenLink.ALARM_BELOW_ZERO) ? 0 : rises ? 90 : 1)
-                .set("period", "Period", 60)
+                .set("period", "Period", has(BrokenLink.ALARM_OF_HIGH_RESOLUTION) ? 30 : 60)
+                .set("extended_statistic", "ExtendedStatistic", has(BrokenLink.ALARM_ON_PERCENTILE) ? "p90" : null)
+                .set(
+                        "metric_query",
+                        "Metrics",
+                        has(BrokenLink.ALARM_ON_METRIC_MATH) ? List.of(Map.of("Id", "m")) : null)
+                .set(
+                        "evaluation_window.wall_clock_window",
+                        "EvaluationWindow.WallClockWindow",
+                        has(BrokenLink.ALARM_ON_WALL_CLOCK) ? Map.of() : null)
                 .set("datapoints_to_alarm", "DatapointsToAlarm", 1)
                 .set("evaluation_periods", "EvaluationPeriods", has(BrokenLink.ALARM_ON_SOME_DATAPOINTS) ? 2 : 1);
         return newCheck(side, "CLOUDWATCH_METRIC")
@@ -368,6 +492,13 @@ final class RecoverableSystem {
     @Override
     public String toString() {
         return String.join(
-                " ", link.name(), isDsql ? "DSQL" : "Aurora", regions.get(0), target.name(), signal.name(), policy);
+                " ",
+                link.name(),
+                isDsql ? "DSQL" : "Aurora",
+                regions.get(0),
+                target.name(),
+                signal.name(),
+                policy,
+                endpoint.name());
     }
 }

@@ -19,6 +19,8 @@ public record OpenFinding(String finding, AffectedRuns affects, String message) 
         TRAFFIC_SWITCH,
         /** Traffic moves, and a fault is less than the outage of a region. */
         PARTIAL_OUTAGE,
+        /** A failed health check passes again. */
+        PASSED_CHECK,
         /** An alarm starts an action. */
         ALARM,
         /** Another instance becomes the writer, in any region. */

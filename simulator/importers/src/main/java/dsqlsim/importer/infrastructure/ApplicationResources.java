@@ -5,7 +5,9 @@ import dsqlsim.importer.infrastructure.ResourceInventory.ResourceFate;
 import dsqlsim.importer.infrastructure.SystemSketch.SketchedRouting;
 import dsqlsim.yaml.YamlMap;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -26,8 +28,13 @@ final class ApplicationResources {
             "aws_a?lb_target_group|AWS::ElasticLoadBalancingV2::TargetGroup",
             "aws_a?lb_listener|AWS::ElasticLoadBalancingV2::Listener");
 
+    private static final Pattern PERCENT = Pattern.compile("(100|[1-9]?\\d)%");
+
     private final SystemSketch sketch;
     private final List<CloudResource> hosts;
+
+    /** The capacity that {@code --value} gives to a region. */
+    private final Map<String, String> stated = new LinkedHashMap<>();
 
     /** The regions between which users move, in order of preference; empty if the files show no switch. */
     private List<String> regions = List.of();
@@ -52,6 +59,14 @@ final class ApplicationResources {
 
     /** Looks for the switch. DNS records take precedence over an accelerator. */
     void translate() {
+        for (String region : sketch.regions) {
+            instances(region); // The merge reads the sizes too late for --value.
+            groupsIn(region).stream()
+                    .map(each -> each.get("capacity"))
+                    .filter(ResourceAttribute::isPresent)
+                    .map(each -> each.matching(PERCENT, "a share from 0% to 100%", "PERCENT"))
+                    .forEach(each -> stated.put(region, each));
+        }
         sketch.routing.filter(this::leadsToApplication).ifPresent(this::byDns);
         if (sketch.routing.isEmpty()) {
             byAccelerator();
@@ -182,7 +197,7 @@ final class ApplicationResources {
         return Optional.of(hosts.get(0));
     }
 
-    /** Returns the standby's instances as a share of those at home. */
+    /** Returns the standby's capacity if it is stated or 0. A number of instances does not show how many requests they can serve. */
     private Optional<String> capacity(String home, String standby) {
         Optional<Integer> atHome = instances(home).filter(each -> each > 0);
         Optional<Integer> atStandby = instances(standby);
@@ -195,21 +210,34 @@ final class ApplicationResources {
                             "the files have nothing like " + each.address() + " in " + standby
                                     + ". Check that the application runs there"));
         }
-        if (atHome.isEmpty() && atStandby.equals(Optional.of(0))) {
+        List<CloudResource> groups = groupsIn(standby);
+        if (stated.containsKey(standby)) {
+            return Optional.of(stated.get(standby));
+        }
+        if (atStandby.equals(Optional.of(0))) {
+            groups.forEach(each -> sketch.approximate(each, "the files do not give application.scale-up"));
             return Optional.of("0%");
         }
+        String assumption = standby + " is assumed to serve all users of " + home + " at once";
         if (atHome.isEmpty() || atStandby.isEmpty()) {
-            sketch.caveats.add("the files do not show the size of the application, so " + standby
-                    + " is assumed to serve all users of " + home + " at once; set application.capacity");
-            return Optional.empty();
+            sketch.caveats.add("the files do not show the size of the application, so " + assumption
+                    + "; set application.capacity");
+        } else if (atStandby.get() < atHome.get() || emptyGroups(standby) > emptyGroups(home)) {
+            sketch.report(
+                    FindingKind.UNVERIFIED_STANDBY,
+                    groups.getFirst(),
+                    assumption + ", although it has fewer instances. The files do not show how busy they are ("
+                            + groups.getFirst().get("capacity").flag("PERCENT") + " states the share that it serves)");
+        } else {
+            groups.forEach(each -> sketch.approximate(each, assumption + ", because it has as many instances"));
         }
-        Stream.of(home, standby)
-                .flatMap(each -> groupsIn(each).stream())
-                .forEach(
-                        each -> sketch.approximate(
-                                each,
-                                "a standby's capacity is its share of the instances, which are assumed to be equal and idle; the files do not give application.scale-up"));
-        return Optional.of(Math.min(100, 100L * atStandby.get() / atHome.get()) + "%");
+        return Optional.empty();
+    }
+
+    private long emptyGroups(String region) {
+        return groupsIn(region).stream()
+                .filter(each -> each.get("size").is("0"))
+                .count();
     }
 
     private Optional<CloudResource> partIn(String region, String types) {

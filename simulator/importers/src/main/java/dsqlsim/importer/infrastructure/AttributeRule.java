@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * One attribute that the import uses, with its path in each format. An empty path means that the format lacks the attribute.
+ * A bar separates the paths of several resource types.
  *
  * @param parts the rules for each element of a list of blocks, or for the entries of a map
  */
@@ -77,12 +78,14 @@ record AttributeRule(String name, String terraform, String template, AttributeFo
         Map<String, AttributeValue> selected = new LinkedHashMap<>();
         selected.put(ORIGINAL, source);
         for (AttributeRule rule : rules) {
-            AttributeValue value = source;
-            for (String step : (isTemplate ? rule.template : rule.terraform).split("\\.", -1)) {
-                value = step.isEmpty() ? AbsentValue.ABSENT : value.field(step);
-            }
-            if (!(value instanceof AbsentValue)) {
-                selected.put(rule.name, rule.copy(value, isTemplate));
+            for (String path : (isTemplate ? rule.template : rule.terraform).split("\\|", -1)) {
+                AttributeValue value = source;
+                for (String step : path.split("\\.", -1)) {
+                    value = step.isEmpty() ? AbsentValue.ABSENT : value.field(step);
+                }
+                if (!(value instanceof AbsentValue)) {
+                    selected.putIfAbsent(rule.name, rule.copy(value, isTemplate));
+                }
             }
         }
         return selected;

@@ -41,8 +41,7 @@ final class AttributeUse {
         if (value instanceof TextValue text && !text.text().isEmpty()) {
             copy = new TextValue(text.text(), text.sensitive());
         } else if (value instanceof UnknownValue unknown) {
-            copy = new UnknownValue(
-                    unknown.targets(), unknown.use(), unknown.sameKey(), unknown.hidden(), unknown.flag());
+            copy = unknown.with(unknown.parts());
         } else {
             return copy;
         }

@@ -52,6 +52,30 @@ sealed interface AttributeValue {
         SOME
     }
 
+    /** An attribute of a resource. The attribute is {@code Ref} for that function, and empty if a plan does not show it. */
+    record AttributeReference(String address, String attribute) {}
+
+    /** The known texts and the references that make up a value. A text can be sensitive, and has a star for each unknown part. */
+    record ValueParts(List<String> texts, List<AttributeReference> references) {
+        static final ValueParts NONE = new ValueParts(List.of(), List.of());
+
+        /** Leaves out the other instances of the resources that have an instance among some addresses. */
+        ValueParts within(List<String> addresses) {
+            List<String> resources =
+                    addresses.stream().map(ValueParts::withoutKeys).toList();
+            return new ValueParts(
+                    texts,
+                    references.stream()
+                            .filter(each -> addresses.contains(each.address())
+                                    || !resources.contains(withoutKeys(each.address())))
+                            .toList());
+        }
+
+        private static String withoutKeys(String address) {
+            return address.replaceAll("\\[[^]]*+]", "");
+        }
+    }
+
     /**
      * A value that the files do not state.
      *
@@ -60,20 +84,31 @@ sealed interface AttributeValue {
      * @param hidden true if the value may also come from resources that a plan does not name, as through a Terraform local
      * @param flag the option that supplies the value, or empty if that is {@code --value}
      */
-    record UnknownValue(List<String> targets, TargetUse use, List<String> sameKey, boolean hidden, String flag)
+    record UnknownValue(
+            List<String> targets, TargetUse use, List<String> sameKey, boolean hidden, String flag, ValueParts parts)
             implements AttributeValue {
         /** A value from outside the files. */
         static UnknownValue external(String flag) {
-            return new UnknownValue(List.of(), TargetUse.ALL, List.of(), false, flag);
+            return new UnknownValue(List.of(), TargetUse.ALL, List.of(), false, flag, ValueParts.NONE);
         }
 
-        static UnknownValue from(String address) {
-            return new UnknownValue(List.of(address), TargetUse.ALL, List.of(), false, "");
+        static UnknownValue from(String address, String attribute) {
+            return new UnknownValue(
+                    List.of(address),
+                    TargetUse.ALL,
+                    List.of(),
+                    false,
+                    "",
+                    new ValueParts(List.of(), List.of(new AttributeReference(address, attribute))));
+        }
+
+        UnknownValue with(ValueParts other) {
+            return new UnknownValue(targets, use, sameKey, hidden, flag, other);
         }
 
         /** Returns an unknown part of this value. */
         UnknownValue part() {
-            return targets.size() > 1 ? new UnknownValue(targets, TargetUse.SOME, sameKey, hidden, flag) : this;
+            return targets.size() > 1 ? new UnknownValue(targets, TargetUse.SOME, sameKey, hidden, flag, parts) : this;
         }
     }
 }

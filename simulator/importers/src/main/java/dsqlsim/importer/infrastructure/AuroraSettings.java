@@ -50,7 +50,7 @@ final class AuroraSettings {
                 .isPresent();
     }
 
-    void translate() {
+    void translate(DatabaseLinks links) {
         sketch.cleared.addAll(List.of(RdsDeployment.SETTING, RdsDeployment.MULTI_AZ_SETTING));
         if (RdsDatabases.isRds(primary)) {
             int standbys = RdsDatabases.standbys(primary);
@@ -63,7 +63,13 @@ final class AuroraSettings {
             replication();
         }
         sketch.database.clusters().forEach(this::parameterGroup);
-        proxy();
+        if (links.bypassesProxy(primary.region())) {
+            proxyTargets(primary)
+                    .forEach(each -> sketch.approximate(
+                            each, "the application names the database itself, so its RDS Proxy is not simulated"));
+        } else {
+            proxy();
+        }
     }
 
     private void instances() {

@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads CloudFormation templates, each as one stack per region. */
 public final class CloudFormationReader {
@@ -136,8 +137,8 @@ public final class CloudFormationReader {
         AttributeValue region = AttributeValue.of(stack.region());
         AttributeValue properties = kind == ResourceKind.OTHER
                 ? AbsentValue.ABSENT
-                : properties(stack, declaration, kind, resource.path("Properties"));
-        if (kind != ResourceKind.OTHER) {
+                : properties(stack, declaration, kind, withGlobals(stack, resource));
+        if (kind != ResourceKind.OTHER && !kind.showsOnlyEndpoint()) {
             TemplateProperties.check(declaration, resource, properties, inventory);
         }
         List<AttributeValue> records = properties.field("RecordSets").elements();
@@ -159,6 +160,21 @@ public final class CloudFormationReader {
         for (int i = 0; i < records.size(); i++) {
             inventory.add(stack.declaration(name, "-" + (i + 1)), kind, records.get(i), region);
         }
+    }
+
+    /** Returns a resource's properties. A function of SAM inherits the variables of the section {@code Globals}. */
+    private static JsonNode withGlobals(TemplateStack stack, JsonNode resource) {
+        JsonNode properties = resource.path("Properties");
+        if (resource.path("Type").asString("").equals("AWS::Serverless::Function")
+                && properties instanceof ObjectNode own
+                && stack.section("Globals").at("/Function/Environment/Variables") instanceof ObjectNode shared) {
+            ObjectNode variables = own.objectNode().setAll(shared);
+            own.at("/Environment/Variables")
+                    .properties()
+                    .forEach(each -> variables.set(each.getKey(), each.getValue()));
+            return own.objectNode().setAll(own).set("Environment", variables);
+        }
+        return properties;
     }
 
     /** Returns true for a custom resource or a pipeline that deploys a template. */
@@ -217,7 +233,8 @@ public final class CloudFormationReader {
     private void refuseIfUsed(Declaration declaration, ResourceKind kind, MissingInput error) {
         Problem located = declaration.problem(error.problem().message());
         // The records of a group have addresses of their own, so its use cannot be followed.
-        if (OPTIONAL_KINDS.contains(kind) && !declaration.type().equals(TemplateStack.RECORD_GROUP)) {
+        if ((OPTIONAL_KINDS.contains(kind) || kind.showsOnlyEndpoint())
+                && !declaration.type().equals(TemplateStack.RECORD_GROUP)) {
             inventory.defer(declaration, located);
         } else if (kind != ResourceKind.OTHER) {
             throw new MissingInput(located);

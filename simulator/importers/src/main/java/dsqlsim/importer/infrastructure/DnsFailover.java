@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -23,6 +24,9 @@ final class DnsFailover {
     private final Map<CloudResource, String> records;
     private final Map<String, Integer> weights;
 
+    /** The regions of the workloads. */
+    private final List<String> homes;
+
     /** The check and the target health of each record. The record is unhealthy as soon as either is. */
     private final Map<CloudResource, List<HealthSignal>> signals = new LinkedHashMap<>();
 
@@ -33,10 +37,12 @@ final class DnsFailover {
     private final Map<CloudResource, HealthSignal> unhealthyStandbys = new LinkedHashMap<>();
 
     /** The signal that gives the timers of each record. */
-    private final List<HealthSignal> deciding = new ArrayList<>();
+    private final Map<CloudResource, HealthSignal> deciding = new LinkedHashMap<>();
 
     /** {@code records} have the region to which each leads, and {@code weights} the weight of each region. */
-    DnsFailover(SystemSketch sketch, Map<CloudResource, String> records, Map<String, Integer> weights) {
+    DnsFailover(
+            SystemSketch sketch, Map<CloudResource, String> records, Map<String, Integer> weights, List<String> homes) {
+        this.homes = homes;
         this.sketch = sketch;
         this.records = records;
         this.weights = weights;
@@ -162,7 +168,11 @@ final class DnsFailover {
                             + " also in normal operation");
             return;
         }
-        (best.response().movesTraffic() ? deciding : obstacles.get(region)).add(best);
+        if (best.response().movesTraffic()) {
+            deciding.put(record, best);
+        } else {
+            obstacles.put(region, best);
+        }
         switch (best.response()) {
             case DETECTS, OPERATED -> {}
             case SHALLOW -> sketch.report(FindingKind.SHALLOW_HEALTH_CHECK, best.source(), best.reason());
@@ -211,7 +221,7 @@ final class DnsFailover {
                     .limit(1)
                     .filter(each ->
                             each.response().movesTraffic() && each.probe().isPresent())
-                    .forEach(deciding::add);
+                    .forEach(each -> deciding.put(record, each));
         }
     }
 
@@ -221,26 +231,54 @@ final class DnsFailover {
                 .anyMatch(each -> hosts.isLoadBalancer(each) && hosts.isPrivate(each) == internal);
     }
 
+    /**
+     * The model has one set of timers. It takes those of the fastest region that has users, so that no other region's check fails a run.
+     * A slower check is an open finding.
+     */
     private void setTimers() {
-        deciding.stream()
+        List<CloudResource> active =
+                deciding.keySet().stream().filter(this::isActive).toList();
+        List<CloudResource> used = active.stream()
+                .filter(each -> !each.get("latency_region").isPresent() || homes.contains(records.get(each)))
+                .toList();
+        List<CloudResource> serving = used.isEmpty() ? active : used;
+        serving.stream()
+                .map(deciding::get)
                 .filter(each -> each.timers().connectsOnly())
                 .forEach(each -> sketch.set("route53.probe", "connect", each.source()));
-        if (deciding.stream().allMatch(each -> each.probe().isEmpty())) {
+        if (serving.isEmpty()
+                || deciding.values().stream().allMatch(each -> each.probe().isEmpty())) {
             return;
         }
-        HealthSignal slowest = Collections.max(deciding, Comparator.comparingInt(HealthSignal::seconds));
-        ProbeTimers timers = slowest.timers();
+        // A region stays in DNS until its last record is unhealthy.
+        Comparator<HealthSignal> byTime = Comparator.comparingInt(HealthSignal::seconds);
+        Map<String, HealthSignal> slowest = serving.stream()
+                .collect(Collectors.toMap(
+                        records::get, deciding::get, BinaryOperator.maxBy(byTime), LinkedHashMap::new));
+        HealthSignal simulated = Collections.min(slowest.values(), byTime);
+        ProbeTimers timers = simulated.timers();
         // The timers of a target's health are an estimate, and those of a check are stated.
-        if (slowest.source().kind() == ResourceKind.HEALTH_CHECK) {
-            sketch.set("route53.interval", timers.intervalSeconds() + "s", slowest.source());
-            sketch.set("route53.failure-threshold", timers.failures(), slowest.source());
+        if (simulated.source().kind() == ResourceKind.HEALTH_CHECK
+                && simulated.probe().isPresent()) {
+            sketch.set("route53.interval", timers.intervalSeconds() + "s", simulated.source());
+            sketch.set("route53.failure-threshold", timers.failures(), simulated.source());
         } else {
-            sketch.assume("route53.interval", timers.intervalSeconds() + "s", slowest.source());
-            sketch.assume("route53.failure-threshold", timers.failures(), slowest.source());
+            sketch.assume("route53.interval", timers.intervalSeconds() + "s", simulated.source());
+            sketch.assume("route53.failure-threshold", timers.failures(), simulated.source());
         }
-        deciding.stream()
-                .filter(each -> each.seconds() < slowest.seconds())
-                .forEach(each ->
-                        sketch.approximate(each.source(), "the health checks differ, and the slowest is simulated"));
+        deciding.forEach((record, signal) -> {
+            if (signal.seconds() > simulated.seconds()) {
+                sketch.report(
+                        serving.contains(record) ? FindingKind.UNVERIFIED_HEALTH_CHECK : FindingKind.SLOW_STANDBY_CHECK,
+                        signal.source(),
+                        "the check of " + records.get(record) + " takes " + signal.seconds()
+                                + " s to change, but every simulated check takes " + simulated.seconds() + " s");
+            } else if (signal.seconds() < simulated.seconds()) {
+                sketch.approximate(
+                        signal.source(),
+                        "the check of " + records.get(record) + " is simulated with the slower timers of "
+                                + simulated.source().address());
+            }
+        });
     }
 }

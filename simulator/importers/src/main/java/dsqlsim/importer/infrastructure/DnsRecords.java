@@ -41,7 +41,8 @@ final class DnsRecords {
         return hosts.regionProbedBy(check).or(() -> Optional.ofNullable(probed.get(check)));
     }
 
-    void translate(Optional<String> chosen) {
+    /** {@code homes} are the regions of the workloads. */
+    void translate(Optional<String> chosen, List<String> homes) {
         ListMultimap<String, CloudResource> byName = LinkedListMultimap.create();
         for (CloudResource each : inventory.all(ResourceKind.DNS_RECORD)) {
             if (policyOf(each).isEmpty()) {
@@ -60,7 +61,7 @@ final class DnsRecords {
                 .toList();
         ResourceChoice.among(
                         names, records -> records, records -> records.get(0).address(), "--dns", chosen, inventory)
-                .ifPresent(records -> route(ofOneType(records)));
+                .ifPresent(records -> route(ofOneType(records), homes));
     }
 
     /** Records of one name in different hosted zones are separate. A record whose zone is unknown can be in any of them. */
@@ -119,7 +120,7 @@ final class DnsRecords {
         return record.get("weight").isPresent() ? "weighted" : "";
     }
 
-    private void route(List<CloudResource> records) {
+    private void route(List<CloudResource> records, List<String> homes) {
         String policy = policyOf(records.get(0));
         if (records.stream().anyMatch(each -> !policyOf(each).equals(policy))) {
             throw new MissingInput(records.get(0)
@@ -171,7 +172,7 @@ final class DnsRecords {
         }
         used.forEach((record, region) -> sketch.exact(record, policy + " routing to " + region));
         timeToLive(used.keySet());
-        DnsFailover failover = new DnsFailover(sketch, used, endpoints);
+        DnsFailover failover = new DnsFailover(sketch, used, endpoints, homes);
         HealthCheckRules checks = new HealthCheckRules(sketch, used, failover.activeRegions());
         used.forEach((record, region) -> checks.checkOf(record).ifPresent(each -> probed.putIfAbsent(each, region)));
         Set<String> operated = failover.translate(checks);

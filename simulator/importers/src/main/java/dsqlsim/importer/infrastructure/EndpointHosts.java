@@ -42,7 +42,9 @@ record EndpointHosts(ResourceInventory inventory) {
     /** Returns true if two hosts are known to be equal. Two unknown ones are if they come from one resource or parameter. */
     static boolean areSame(ResourceAttribute one, ResourceAttribute other) {
         if (one.value() instanceof UnknownValue unknown) {
-            return unknown.targets().size() == 1 && unknown.equals(other.value());
+            return unknown.targets().size() == 1
+                    && other.value() instanceof UnknownValue second
+                    && unknown.with(second.parts()).equals(second);
         }
         return !nameOf(one).isEmpty() && nameOf(one).equals(nameOf(other));
     }

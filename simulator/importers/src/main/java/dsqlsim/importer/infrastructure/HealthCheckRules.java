@@ -7,6 +7,7 @@ import dsqlsim.importer.infrastructure.ResourceInventory.ResourceFate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,6 +102,8 @@ final class HealthCheckRules {
     private HealthSignal signalOf(CloudResource check, String region) {
         boolean isControl = check.get("type").is("RECOVERY_CONTROL");
         if (isControl || check.get("invert_healthcheck").isOn()) {
+            ResourceLinks.unambiguous(check.get("cloudwatch_alarm_name"), alarmsOf(check))
+                    .forEach(each -> isSupported(check, each));
             String kind = isControl ? "a routing control" : "an inverted health check";
             sketch.approximate(check, kind + " is assumed to detect no outage; switch it with the operation take-out");
             return HealthSignal.of(
@@ -288,38 +291,66 @@ final class HealthCheckRules {
         return children;
     }
 
+    /** Alarms in different regions can have the same name. */
+    private List<CloudResource> alarmsOf(CloudResource check) {
+        List<CloudResource> alarms = inventory.all(ResourceKind.ALARM);
+        return ResourceLinks.regionIn(check.get("cloudwatch_alarm_region"))
+                .map(each -> ResourceLinks.in(each, alarms))
+                .orElse(alarms);
+    }
+
     private HealthSignal followsAlarm(CloudResource check, String region) {
         ResourceAttribute name = check.get("cloudwatch_alarm_name");
         if (!name.isPresent()) {
             return HealthSignal.of(check, SignalResponse.STAYS_HEALTHY, "it follows no alarm");
         }
-        List<CloudResource> alarms = inventory.all(ResourceKind.ALARM);
-        // Alarms in different regions can have the same name.
-        List<CloudResource> near = ResourceLinks.regionIn(check.get("cloudwatch_alarm_region"))
-                .map(each -> ResourceLinks.in(each, alarms))
-                .orElse(alarms);
-        CloudResource alarm = ResourceLinks.one(name, near)
+        CloudResource alarm = ResourceLinks.one(name, alarmsOf(check))
                 .orElseThrow(() -> name.ask(
                         "its alarm is not in the files; give that file too, or, to simulate no failover", "none"));
         HealthSignal signal = signalOfAlarm(check, alarm, region);
-        if (!signal.response().movesTraffic()) {
+        if (!isSupported(check, alarm) || !signal.response().movesTraffic()) {
             return signal;
         }
-        int datapoints = OutageAlarms.datapointsToAlarm(alarm);
         int periods = alarm.get("evaluation_periods").whole(1, 999);
-        if (datapoints < periods) {
-            inventory.refuse(
-                    FindingKind.UNSUPPORTED_ALARM,
-                    check,
-                    "Route 53 cannot follow " + alarm.address() + ", which needs only " + datapoints + " of " + periods
-                            + " datapoints",
-                    alarm.get("datapoints_to_alarm").flag(String.valueOf(periods)));
+        if (alarm.get("wall_clock_window").isPresent()) {
+            sketch.report(FindingKind.UNVERIFIED_HEALTH_CHECK, alarm, OutageAlarms.WALL_CLOCK);
         }
         String assumption =
                 "a health check that follows an alarm is simulated as a probe of the database with the alarm's period and datapoints";
         sketch.approximate(check, assumption);
         sketch.approximate(alarm, assumption);
         return signal.with(new ProbeTimers(alarm.get("period").whole(1, 604_800), periods, false));
+    }
+
+    /** Refuses each feature of an alarm that Route 53's API reference and developer guide exclude. */
+    private boolean isSupported(CloudResource check, CloudResource alarm) {
+        Map<String, String> defects = new LinkedHashMap<>();
+        for (String each : List.of("metric_query", "evaluation_criteria")) {
+            if (alarm.get(each).isPresent()) {
+                defects.put(alarm.get(each).flag("none"), "evaluates a query, and no single metric");
+            }
+        }
+        if (alarm.get("extended_statistic").isPresent()) {
+            defects.put(alarm.get("extended_statistic").flag("none"), "has an extended statistic");
+        }
+        if (alarm.get("period").comparable().isPresent() && alarm.get("period").whole(0, 604_800) % 60 != 0) {
+            defects.put(alarm.get("period").flag("60"), "has the period of a high-resolution metric");
+        }
+        if (alarm.get("datapoints_to_alarm").isPresent()) {
+            int datapoints = OutageAlarms.datapointsToAlarm(alarm);
+            int periods = alarm.get("evaluation_periods").whole(1, 999);
+            if (datapoints < periods) {
+                defects.put(
+                        alarm.get("datapoints_to_alarm").flag(String.valueOf(periods)),
+                        "needs only " + datapoints + " of " + periods + " datapoints");
+            }
+        }
+        defects.forEach((flag, defect) -> inventory.refuse(
+                FindingKind.UNSUPPORTED_ALARM,
+                check,
+                "Route 53 cannot follow " + alarm.address() + ", which " + defect,
+                flag));
+        return defects.isEmpty();
     }
 
     private HealthSignal signalOfAlarm(CloudResource check, CloudResource alarm, String region) {

@@ -56,11 +56,13 @@ public final class InfrastructureImport {
             questions.add(e.problem());
             throw new InvalidScenario(List.copyOf(questions));
         }
+        DatabaseLinks links = new DatabaseLinks(sketch);
+        attempt(links::read);
         if (!sketch.database.isDsql()) {
-            attempt(() -> new AuroraSettings(sketch).translate());
+            attempt(() -> new AuroraSettings(sketch).translate(links));
         }
         DnsRecords dns = new DnsRecords(sketch);
-        attempt(() -> dns.translate(choices.dns()));
+        attempt(() -> dns.translate(choices.dns(), ScenarioMerge.homes(sketch, base)));
 
         if (sketch.database.isDsql() && choices.primary().isEmpty()) {
             sketch.routing
@@ -86,7 +88,7 @@ public final class InfrastructureImport {
         attempt(new ResiliencePolicies(sketch)::translate);
         questions.addAll(inventory.refusals());
         questions.addAll(inventory.deferredErrors(questions));
-        attempt(() -> LoadBalancerTimers.translate(sketch));
+        attempt(() -> LoadBalancerTimers.translate(sketch, ScenarioMerge.homes(sketch, base)));
         if (questions.isEmpty()) {
             questions.addAll(inventory.supplied().unused());
         }
@@ -94,7 +96,7 @@ public final class InfrastructureImport {
             throw new InvalidScenario(List.copyOf(questions));
         }
         stateAssumedReferences(sketch);
-        ScenarioMerge merge = new ScenarioMerge(sketch, application, base);
+        ScenarioMerge merge = new ScenarioMerge(sketch, application, links, base);
         String topology = sketch.databaseName() + " in " + String.join(", ", sketch.endpoints())
                 + sketch.witness.map(each -> ", with the witness " + each).orElse("");
         return new ImportedSystem(merge.text(input), topology, merge.changes());

@@ -6,6 +6,7 @@ import dsqlsim.importer.infrastructure.HealthSignal.ProbeTimers;
 import dsqlsim.importer.infrastructure.HealthSignal.SignalResponse;
 import dsqlsim.importer.infrastructure.SystemSketch.SketchedSetting;
 import dsqlsim.ledger.AssumedValue;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Translates the health checks and the keep-alive of load balancers. The files do not show which of them lead to the database, so the
- * slowest counts. For the same reason, a value that cannot be read stops no import: AWS's default stands in, marked as assumed.
+ * slowest of a region counts. For the same reason, a value that cannot be read stops no import: AWS's default stands in, marked as assumed.
  */
 final class LoadBalancerTimers {
     /** The value of a setting, its upper end, and the attributes that it comes from. */
@@ -21,17 +22,22 @@ final class LoadBalancerTimers {
 
     private LoadBalancerTimers() {}
 
-    static void translate(SystemSketch sketch) {
-        setSlowest(
+    /** {@code homes} are the regions of the workloads. The load balancers of a standby do not serve their users. */
+    static void translate(SystemSketch sketch, List<String> homes) {
+        setForHomes(
                 sketch,
                 "application.health-check",
+                FindingKind.SLOW_ZONE_CHECK,
+                homes,
                 near(sketch, ResourceKind.TARGET_GROUP)
                         .filter(each -> !each.get("target_type").is("lambda"))
                         .map(LoadBalancerTimers::healthCheck)
                         .toList());
-        setSlowest(
+        setForHomes(
                 sketch,
                 "application.keep-alive",
+                FindingKind.UNVERIFIED_STANDBY,
+                homes,
                 near(sketch, ResourceKind.LOAD_BALANCER)
                         .filter(each -> Stream.of("network", "gateway").noneMatch(each.get("load_balancer_type")::is))
                         .map(LoadBalancerTimers::keepAlive)
@@ -99,6 +105,38 @@ final class LoadBalancerTimers {
         return attribute.value() instanceof TextValue text && !text.sensitive() && Ints.tryParse(text.text()) != null;
     }
 
+    /** A setting has one value, so it takes that of the fastest home region. A slower home region gets the finding. */
+    private static void setForHomes(
+            SystemSketch sketch, String id, FindingKind finding, List<String> homes, List<BalancerTimer> timers) {
+        List<List<BalancerTimer>> byHome = homes.stream()
+                .map(home -> timers.stream()
+                        .filter(each -> each.source.mayBeIn(home))
+                        .toList())
+                .filter(each -> !each.isEmpty())
+                .sorted(Comparator.comparingInt(each -> slowest(each).seconds))
+                .toList();
+        if (byHome.isEmpty()) {
+            return;
+        }
+        setSlowest(sketch, id, byHome.getFirst());
+        BalancerTimer simulated = slowest(byHome.getFirst());
+        for (BalancerTimer each : timers) {
+            if (each.seconds > simulated.seconds) {
+                String difference = id + " is " + each.value + " at " + each.source.address() + ", but "
+                        + simulated.value + " is simulated in all regions";
+                if (homes.stream().anyMatch(each.source::mayBeIn)) {
+                    sketch.report(finding, each.source, difference);
+                } else {
+                    sketch.approximate(each.source, difference);
+                }
+            }
+        }
+    }
+
+    private static BalancerTimer slowest(List<BalancerTimer> timers) {
+        return Collections.max(timers, Comparator.comparingInt(BalancerTimer::seconds));
+    }
+
     private static void setSlowest(SystemSketch sketch, String id, List<BalancerTimer> timers) {
         List<ResourceAttribute> stated = timers.stream()
                 .flatMap(each -> each.attributes.stream())
@@ -107,9 +145,7 @@ final class LoadBalancerTimers {
         if (stated.isEmpty()) {
             return;
         }
-        BalancerTimer slowest = timers.stream()
-                .max(Comparator.comparingInt(BalancerTimer::seconds))
-                .orElseThrow();
+        BalancerTimer slowest = slowest(timers);
         boolean known = stated.stream().allMatch(LoadBalancerTimers::isKnown);
         if (known) {
             sketch.set(id, slowest.value, slowest.source);
@@ -118,7 +154,7 @@ final class LoadBalancerTimers {
         }
         timers.forEach(each -> sketch.approximate(
                 each.source,
-                id + " is the longest time among the load balancers in the files"
+                id + " is the longest time among the load balancers of the home region"
                         + (known ? "" : ", with AWS's defaults for values that the files leave open")));
     }
 }

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 
 /** Translates the CloudWatch alarms that an outage of the database raises into monitors. */
 final class OutageAlarms {
+    static final String WALL_CLOCK = "the alarm evaluates only complete periods of the clock, so it can be raised"
+            + " up to one period later than the simulated one";
+
     private static final Pattern HEALTH_WORDS =
             Pattern.compile("(?i)health|availab|status|success|heartbeat|connect|reachable|alive|active");
     /** The abbreviations count only as words, because "Feedback" and "Cards" contain them. */
@@ -175,6 +178,9 @@ final class OutageAlarms {
         if (alarm.get("actions_enabled").is("false")) {
             blind(alarm, "its actions are disabled");
             return;
+        }
+        if (alarm.get("wall_clock_window").isPresent()) {
+            sketch.report(FindingKind.UNVERIFIED_ALARM, alarm, WALL_CLOCK);
         }
         String host = alarm.region();
         if (!sketch.regions.contains(host)) {

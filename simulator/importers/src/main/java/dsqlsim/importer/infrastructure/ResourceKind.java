@@ -235,7 +235,33 @@ enum ResourceKind {
             plain("interval", "health_check.interval", "HealthCheckIntervalSeconds"),
             plain("timeout", "health_check.timeout", "HealthCheckTimeoutSeconds"),
             plain("unhealthy_threshold", "health_check.unhealthy_threshold", "UnhealthyThresholdCount")),
-    CONTAINER_SERVICE("aws_ecs_service", "AWS::ECS::Service", plain("size", "desired_count", "DesiredCount")),
+    CONTAINER_SERVICE(
+            "aws_ecs_service",
+            "AWS::ECS::Service",
+            plain("size", "desired_count", "DesiredCount"),
+            plain("task_definition", "TaskDefinition")),
+    TASK(
+            "aws_ecs_task_definition",
+            "AWS::ECS::TaskDefinition",
+            plain("name", "family", "Family"),
+            plain("environment", "container_definitions", "ContainerDefinitions")),
+    FUNCTION(
+            "aws_lambda_function",
+            "AWS::(Lambda|Serverless)::Function",
+            plain("name", "function_name", "FunctionName"),
+            plain("environment", "Environment"),
+            plain("events", "", "Events")),
+    FUNCTION_PERMISSION(
+            "aws_lambda_permission",
+            "AWS::Lambda::Permission",
+            plain("function_name", "FunctionName"),
+            plain("principal", "Principal")),
+    /** A parameter of Systems Manager, or a value in Secrets Manager. */
+    STORED_VALUE(
+            "aws_ssm_parameter|aws_secretsmanager_secret_version",
+            "AWS::SSM::Parameter|AWS::SecretsManager::Secret",
+            plain("name", "name|secret_id", "Name"),
+            plain("value", "value|insecure_value|secret_string", "Value|SecretString|GenerateSecretString")),
     SCALING_GROUP(
             "aws_autoscaling_group",
             "AWS::AutoScaling::AutoScalingGroup",
@@ -255,6 +281,10 @@ enum ResourceKind {
             plain("datapoints_to_alarm", "DatapointsToAlarm"),
             plain("treat_missing_data", "TreatMissingData"),
             plain("statistic", "Statistic"),
+            plain("extended_statistic", "ExtendedStatistic"),
+            plain("metric_query", "Metrics"),
+            plain("evaluation_criteria", "EvaluationCriteria"),
+            plain("wall_clock_window", "evaluation_window.wall_clock_window", "EvaluationWindow.WallClockWindow"),
             pairs("dimensions", "dimensions", "Dimensions")),
     SUBNET(
             "aws_subnet",
@@ -322,7 +352,7 @@ enum ResourceKind {
                     "DataRecovery.TimeBetweenBackupsInMinutes")),
     OTHER("", "");
 
-    /** A regular expression. */
+    /** Both types are regular expressions. */
     private final String terraformType;
 
     private final String templateType;
@@ -336,9 +366,15 @@ enum ResourceKind {
 
     static ResourceKind of(String type) {
         return Stream.of(values())
-                .filter(each -> !type.isEmpty() && (type.matches(each.terraformType) || each.templateType.equals(type)))
+                .filter(each ->
+                        !type.isEmpty() && (type.matches(each.terraformType) || type.matches(each.templateType)))
                 .findFirst()
                 .orElse(OTHER);
+    }
+
+    /** Returns true for a kind that the import reads only to find the application's endpoint. */
+    boolean showsOnlyEndpoint() {
+        return this == TASK || this == FUNCTION || this == FUNCTION_PERMISSION || this == STORED_VALUE;
     }
 
     /** Returns the attributes that the import uses, by their neutral names. */

@@ -1,6 +1,8 @@
 package dsqlsim.importer.infrastructure;
 
+import com.google.common.collect.Streams;
 import dsqlsim.architecture.Architecture;
+import dsqlsim.importer.infrastructure.DatabaseHosts.NamedEndpoint;
 import dsqlsim.importer.infrastructure.SystemSketch.SketchedFault;
 import dsqlsim.importer.infrastructure.SystemSketch.SketchedRouting;
 import dsqlsim.importer.infrastructure.SystemSketch.SketchedSetting;
@@ -57,15 +59,17 @@ final class ScenarioMerge {
 
     private final SystemSketch sketch;
     private final ApplicationResources application;
+    private final DatabaseLinks links;
     private final Scenario base;
     private final boolean isNew;
     private final YamlMap file;
     private final Set<String> changes = new LinkedHashSet<>();
 
-    ScenarioMerge(SystemSketch sketch, ApplicationResources application, Optional<Scenario> into)
+    ScenarioMerge(SystemSketch sketch, ApplicationResources application, DatabaseLinks links, Optional<Scenario> into)
             throws InvalidScenario {
         this.sketch = sketch;
         this.application = application;
+        this.links = links;
         isNew = into.isEmpty();
         String mix = sketch.readsFromReaders
                 ? "[{name: write, reads: 1, writes: 1}, {name: read, reads: 1}]"
@@ -138,11 +142,31 @@ final class ScenarioMerge {
         }
     }
 
-    /** Moves a workload into the new regions. One that names no region stays with the first. */
+    /** Returns the regions in which the workloads will run. */
+    static List<String> homes(SystemSketch sketch, Optional<Scenario> into) {
+        if (into.isEmpty()) {
+            return List.of(sketch.regions.getFirst());
+        }
+        Scenario base = into.get();
+        RegionMoves moves = new RegionMoves(base.topology().places(), sketch);
+        return Streams.zip(
+                        Document.editable(base.source().text()).list("workload").maps().stream(),
+                        base.workloads().stream(),
+                        (workload, spec) -> homeOf(workload, spec, moves, sketch))
+                .distinct()
+                .toList();
+    }
+
+    /** A workload that names no region stays with the first. */
+    private static String homeOf(YamlMap workload, WorkloadSpec spec, RegionMoves moves, SystemSketch sketch) {
+        return moves.of(spec.region())
+                .filter(_ -> workload.has("region") || workload.has("zone"))
+                .orElse(sketch.regions.getFirst());
+    }
+
+    /** Moves a workload into the new regions. */
     private void place(YamlMap workload, WorkloadSpec spec, RegionMoves moves) {
-        String region = workload.has("region") || workload.has("zone")
-                ? moves.of(spec.region()).orElse(sketch.regions.get(0))
-                : sketch.regions.get(0);
+        String region = homeOf(workload, spec, moves, sketch);
         if (!region.equals(spec.region()) && (workload.has("region") || workload.has("zone"))) {
             changes.add("the clients of " + spec.name() + " moved from " + spec.region() + " to " + region);
             moves.rename(workload, "zone");
@@ -155,6 +179,9 @@ final class ScenarioMerge {
         }
         host(workload, spec.name(), region, moves);
         YamlMap routing = workload.get("routing") instanceof YamlMap own ? own : new YamlMap().flow();
+        if (routing.hasNote(SOURCE_NOTE)) {
+            routing = new YamlMap().flow().putAll(routing.remove("home"));
+        }
         if (sketch.routing.isPresent() && !(application.ownsDns() && workload.get("application") instanceof YamlMap)) {
             sketch.caveats.add("all clients are assumed to reach the database through the DNS name of "
                     + sketch.routing.get().records().get(0).address());
@@ -170,6 +197,11 @@ final class ScenarioMerge {
                 Stream.of("by", "policy", "home", "failover", "weights").forEach(routing::remove);
             }
             keepRouting(routing, spec, region, moves);
+        }
+        Optional<NamedEndpoint> fixed = links.translate(region, workload, routing);
+        if (fixed.isPresent()) {
+            routing.put("home", fixed.get().region())
+                    .note(SOURCE_NOTE + fixed.get().user().address());
         }
         if (sketch.readsFromReaders && !routing.has("reads")) {
             routing.put("reads", "reader");

@@ -8,6 +8,7 @@ import dsqlsim.importer.infrastructure.AttributeValue.ListValue;
 import dsqlsim.importer.infrastructure.AttributeValue.MapValue;
 import dsqlsim.importer.infrastructure.AttributeValue.TextValue;
 import dsqlsim.importer.infrastructure.AttributeValue.UnknownValue;
+import dsqlsim.importer.infrastructure.AttributeValue.ValueParts;
 import dsqlsim.text.UserText;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -100,7 +101,9 @@ final class TemplateFunctions {
 
     /** A dynamic reference names a secret or a stored parameter, which AWS looks up during the deployment. */
     static AttributeValue text(String text, boolean sensitive) {
-        return text.contains("{{resolve:") ? OUTSIDE : new TextValue(text, sensitive);
+        return text.contains("{{resolve:")
+                ? OUTSIDE.with(new ValueParts(List.of(text), List.of()))
+                : new TextValue(text, sensitive);
     }
 
     private AttributeValue list(JsonNode node) {
@@ -262,7 +265,13 @@ final class TemplateFunctions {
             } else if (each.equals(TemplateStack.ACCOUNT)) {
                 texts.add(ANY_ACCOUNT);
             } else {
-                unknown.add(each instanceof UnknownValue value ? value : OUTSIDE);
+                UnknownValue value = each instanceof UnknownValue own ? own : OUTSIDE;
+                unknown.add(value);
+                texts.add(
+                        value.parts().texts().isEmpty()
+                                ? "*"
+                                : value.parts().texts().getFirst());
+                length += texts.getLast().length();
             }
         }
         if (length > TEXT_MAX) {
@@ -286,7 +295,13 @@ final class TemplateFunctions {
                         .map(UnknownValue::flag)
                         .filter(each -> !each.isEmpty())
                         .findFirst()
-                        .orElse(""));
+                        .orElse(""),
+                new ValueParts(
+                        List.of(String.join(separator, texts)),
+                        unknown.stream()
+                                .flatMap(each -> each.parts().references().stream())
+                                .distinct()
+                                .toList()));
     }
 
     static AttributeValue split(String separator, AttributeValue value) {

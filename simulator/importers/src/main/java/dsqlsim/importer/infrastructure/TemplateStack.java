@@ -152,7 +152,9 @@ final class TemplateStack {
             boolean isNew = made.put(name, node) == null;
             return isNew
                     && node.path("Type").asString("").matches("[\\w@:-]+")
-                    && (kindOf(node) == ResourceKind.OTHER || kindOf(node) == ResourceKind.INSTANCE_PARAMETER_GROUP);
+                    && (kindOf(node) == ResourceKind.OTHER
+                            || kindOf(node) == ResourceKind.INSTANCE_PARAMETER_GROUP
+                            || kindOf(node).showsOnlyEndpoint());
         }
         return !node.path(2).properties().isEmpty()
                 && node.path(2).properties().stream()
@@ -250,7 +252,7 @@ final class TemplateStack {
     /** Returns the value of {@code Ref}. */
     AttributeValue reference(String name) {
         if (resources.containsKey(name)) {
-            return UnknownValue.from(address(name, ""));
+            return UnknownValue.from(address(name, ""), "Ref");
         }
         JsonNode declaration = section("Parameters").path(name);
         // The default of a Systems Manager parameter is the name under which its value is stored.
@@ -349,7 +351,9 @@ final class TemplateStack {
     AttributeValue attribute(String name, String attribute) {
         if (!resources.containsKey(name)
                 || !resources.get(name).path("Type").asString("").equals("Custom::CrossRegionExportReader")) {
-            return reference(name);
+            return resources.containsKey(name) && !attribute.isEmpty()
+                    ? UnknownValue.from(address(name, ""), attribute)
+                    : reference(name);
         }
         for (TemplateStack other : stacks) {
             for (JsonNode each : other.resources.values()) {

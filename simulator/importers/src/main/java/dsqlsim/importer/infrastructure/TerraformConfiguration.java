@@ -4,8 +4,10 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import dsqlsim.files.JsonFormat;
 import dsqlsim.importer.infrastructure.AttributeValue.AbsentValue;
+import dsqlsim.importer.infrastructure.AttributeValue.AttributeReference;
 import dsqlsim.importer.infrastructure.AttributeValue.TargetUse;
 import dsqlsim.importer.infrastructure.AttributeValue.UnknownValue;
+import dsqlsim.importer.infrastructure.AttributeValue.ValueParts;
 import dsqlsim.importer.infrastructure.TerraformReader.TerraformInstance;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -76,7 +78,11 @@ final class TerraformConfiguration {
         if (references.size() != 1 || !references.path(0).asString("").startsWith("var.")) {
             return expression.path("constant_value").asString("");
         }
-        String name = references.get(0).asString("").substring("var.".length());
+        return variable(module, references.get(0).asString("").substring("var.".length()));
+    }
+
+    /** Returns the value of a variable, or the empty text unless the plan shows it as a scalar. */
+    private String variable(String module, String name) {
         if (module.isEmpty()) {
             return root.path("variables").path(name).path("value").asString("");
         }
@@ -107,7 +113,12 @@ final class TerraformConfiguration {
                 .toList();
         TargetUse use = search.bundled || search.hidden ? TargetUse.PRESUMABLY_ALL : TargetUse.ALL;
         UnknownValue value = new UnknownValue(
-                List.copyOf(search.targets.keySet()), use, sameKey, search.hidden && !search.external, "");
+                List.copyOf(search.targets.keySet()),
+                use,
+                sameKey,
+                search.hidden && !search.external,
+                "",
+                new ValueParts(List.copyOf(search.texts), List.copyOf(search.attributes)));
         return search.selects ? value.part() : value;
     }
 
@@ -132,6 +143,10 @@ final class TerraformConfiguration {
     private final class ReferenceSearch {
         private final Map<String, TerraformInstance> targets = new LinkedHashMap<>();
         private final Set<String> visited = new LinkedHashSet<>();
+        private final Set<AttributeReference> attributes = new LinkedHashSet<>();
+
+        /** The values of the variables that were reached. */
+        private final Set<String> texts = new LinkedHashSet<>();
 
         /** True if a local was reached. A plan does not show its definition. */
         private boolean hidden;
@@ -184,6 +199,9 @@ final class TerraformConfiguration {
             switch (named.group(1)) {
                 case "var" -> {
                     selects |= named.end(2) < reference.length();
+                    if (named.end(2) == reference.length()) {
+                        texts.add(variable(module, named.group(2)));
+                    }
                     if (!module.isEmpty()) {
                         JsonNode call = call(module);
                         follow(
@@ -208,6 +226,9 @@ final class TerraformConfiguration {
                     for (TerraformInstance each : instances.get(join(module, named.group(1) + "." + named.group(2)))) {
                         if (named.group(3) == null || each.key().equals(named.group(3))) {
                             targets.put(prefix + each.address(), each);
+                            attributes.add(new AttributeReference(
+                                    prefix + each.address(),
+                                    reference.substring(named.end()).replaceFirst("^\\.", "")));
                             reached++;
                         }
                     }

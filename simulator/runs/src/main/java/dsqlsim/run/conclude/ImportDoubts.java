@@ -44,8 +44,9 @@ record ImportDoubts(FinishedRun run) {
         if (finding.affects().concernsSql()) {
             return doubt.about(LimitKind.ABORTS, LimitKind.AVAILABILITY, LimitKind.LATENCY);
         }
-        boolean movesOnlyTraffic =
-                finding.affects() == AffectedRuns.TRAFFIC_SWITCH || finding.affects() == AffectedRuns.PARTIAL_OUTAGE;
+        boolean movesOnlyTraffic = finding.affects() == AffectedRuns.TRAFFIC_SWITCH
+                || finding.affects() == AffectedRuns.PARTIAL_OUTAGE
+                || finding.affects() == AffectedRuns.PASSED_CHECK;
         return movesOnlyTraffic
                 ? doubt.about(
                         LimitKind.DOWNTIME,
@@ -68,6 +69,7 @@ record ImportDoubts(FinishedRun run) {
                                 .allMatch(each -> FaultTrait.ORDER.holdsFor(each)
                                         || (each.action() instanceof Outage
                                                 && each.action().disruption() == Disruption.REGION));
+            case PASSED_CHECK -> saw(EventTypes.ENDPOINT_HEALTHY, EventTypes.APPLICATION_HEALTHY);
             case ALARM -> saw(EventTypes.ALARM_RAISED) && saw(EventTypes.OPERATOR_DECIDED);
             case FAILOVER -> saw(EventTypes.WRITER_PROMOTED, EventTypes.STANDBY_PROMOTED);
             case REGION_FAILOVER -> saw(EventTypes.FAILOVER_ORDERED, EventTypes.SWITCHOVER_ORDERED);

@@ -1,0 +1,299 @@
+package dsqlsim.importer.infrastructure;
+
+import static dsqlsim.importer.infrastructure.DatabaseHosts.GLOBAL;
+
+import dsqlsim.importer.infrastructure.DatabaseHosts.EndpointForm;
+import dsqlsim.importer.infrastructure.DatabaseHosts.NamedEndpoint;
+import dsqlsim.importer.infrastructure.SystemSketch.SketchedSetting;
+import dsqlsim.yaml.YamlMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides through which endpoint the application of each region writes. A link that the model cannot express is an open finding. */
+final class DatabaseLinks {
+    private static final String SETTING = "aurora-global.endpoint";
+
+    private final SystemSketch sketch;
+
+    /** The tasks and functions that serve each region's users. */
+    private final Map<String, List<CloudResource>> users = new LinkedHashMap<>();
+
+    /** The endpoints that they write to. A region's list is empty if the files hide them. */
+    private final Map<String, List<NamedEndpoint>> links = new LinkedHashMap<>();
+
+    /** The tasks and functions that can also be tools, because the files do not show that they serve users. */
+    private final Set<CloudResource> unproven = new LinkedHashSet<>();
+
+    DatabaseLinks(SystemSketch sketch) {
+        this.sketch = sketch;
+    }
+
+    /** Reads the links of all regions. */
+    void read() {
+        DatabaseHosts hosts = new DatabaseHosts(sketch);
+        for (String region : sketch.endpoints()) {
+            users.put(region, usersIn(region));
+            List<NamedEndpoint> named = users.get(region).stream()
+                    .flatMap(each -> ownPeer(hosts.usedBy(each), region).stream())
+                    .toList();
+            // A service that only reads does not show where the others write.
+            List<NamedEndpoint> writers = named.stream()
+                    .filter(each -> each.form() != EndpointForm.READER)
+                    .toList();
+            links.put(region, writers.isEmpty() ? named : writers);
+            links.get(region)
+                    .forEach(each -> sketch.exact(each.user(), "the endpoint of the application in " + region));
+        }
+        List<CloudResource> instances = sketch.database.isDsql()
+                ? List.of()
+                : AuroraSettings.instancesOf(sketch.firstCluster(), sketch.inventory);
+        links.values().stream()
+                .flatMap(List::stream)
+                .filter(each -> each.form() == EndpointForm.INSTANCE && instances.size() > 1)
+                .forEach(each -> report(
+                        FindingKind.INSTANCE_ENDPOINT,
+                        each,
+                        "it names one instance, which takes no writes after another has become the writer"));
+    }
+
+    /** Every peer of DSQL takes writes, so a task that knows several can use that of its region. */
+    private List<NamedEndpoint> ownPeer(List<NamedEndpoint> named, String region) {
+        List<NamedEndpoint> own =
+                named.stream().filter(each -> each.region().equals(region)).toList();
+        return sketch.database.isDsql() && !own.isEmpty() ? own : named;
+    }
+
+    /** Leaves out the tasks and functions that the files show to be tools, such as a migration or a failover script. */
+    private List<CloudResource> usersIn(String region) {
+        List<CloudResource> services = in(region, ResourceKind.CONTAINER_SERVICE);
+        List<CloudResource> groups = in(region, ResourceKind.SCALING_GROUP);
+        List<CloudResource> tasks = services.stream()
+                .flatMap(service -> {
+                    List<CloudResource> all = in(region, ResourceKind.TASK);
+                    List<CloudResource> own = named(service.get("task_definition"), all);
+                    return (own.isEmpty() ? all.isEmpty() ? List.of(service) : all : own).stream();
+                })
+                .toList();
+        List<CloudResource> functions = in(region, ResourceKind.FUNCTION);
+        List<CloudResource> served = Stream.concat(
+                        in(region, ResourceKind.FUNCTION_PERMISSION).stream()
+                                .filter(each -> each.get("principal")
+                                        .comparable()
+                                        .orElse("")
+                                        .matches("(apigateway|elasticloadbalancing)\\..*|\\*"))
+                                .flatMap(each -> named(each.get("function_name"), functions).stream()),
+                        functions.stream().filter(DatabaseLinks::hasApiEvent))
+                .toList();
+        List<CloudResource> serving =
+                Stream.concat(tasks.stream(), served.stream()).distinct().toList();
+        if (!serving.isEmpty() || !groups.isEmpty()) {
+            return serving.isEmpty() ? groups : serving;
+        }
+        List<CloudResource> all = Stream.concat(in(region, ResourceKind.TASK).stream(), functions.stream())
+                .toList();
+        all.stream().filter(each -> !each.get("endpoint").isPresent()).forEach(unproven::add);
+        return all;
+    }
+
+    private static boolean hasApiEvent(CloudResource function) {
+        ResourceAttribute events = function.get("events");
+        return events.keys().stream()
+                .map(each -> events.get(each).get("Type"))
+                .anyMatch(each -> each.is("Api") || each.is("HttpApi"));
+    }
+
+    /** A deployed resource is named by its ARN, or by its name and a revision. */
+    private static List<CloudResource> named(ResourceAttribute name, List<CloudResource> candidates) {
+        return ResourceLinks.mentioned(
+                name.comparable()
+                        .map(text -> text.replaceFirst("^arn:.*?:(task-definition/|function:)", ""))
+                        .map(text -> name.withValue(AttributeValue.of(text.replaceFirst(":\\d+$", ""))))
+                        .orElse(name),
+                candidates);
+    }
+
+    private List<CloudResource> in(String region, ResourceKind kind) {
+        return sketch.inventory.all(kind).stream()
+                .filter(each -> each.get("region").is(region))
+                .toList();
+    }
+
+    /** Returns true if the application of a region names the database itself, and no proxy. */
+    boolean bypassesProxy(String region) {
+        return !linkOf(region).isEmpty()
+                && linkOf(region).stream().allMatch(this::isFixed)
+                && linkOf(region).stream()
+                        .allMatch(each -> each.form() == EndpointForm.WRITER || each.form() == EndpointForm.INSTANCE);
+    }
+
+    /** Returns true if requests are known to depend on an endpoint until the next deployment. Only then can it fail a run. */
+    private boolean isFixed(NamedEndpoint link) {
+        return !link.isStored() && !unproven.contains(link.user());
+    }
+
+    private List<NamedEndpoint> linkOf(String region) {
+        return links.getOrDefault(region, List.of());
+    }
+
+    /**
+     * Translates the links of a workload.
+     *
+     * @param routing its routing, without a home from an earlier import
+     * @return the endpoint whose region the routing must state as its home
+     */
+    Optional<NamedEndpoint> translate(String home, YamlMap workload, YamlMap routing) {
+        if (sketch.endpoints().size() == 1) {
+            return Optional.empty();
+        }
+        boolean byDns = "dns".equals(routing.text("by"));
+        boolean movesClients = Stream.of("failover", "weights").anyMatch(routing::has);
+        boolean canMove = byDns || movesClients || workload.get("application") instanceof YamlMap;
+        // External clients stand for the applications of all regions.
+        List<String> regions = sketch.endpoints().stream()
+                .filter(each -> each.equals(home)
+                        || (workload.get("application") instanceof YamlMap own
+                                ? each.equals(own.text("standby"))
+                                : !users.get(each).isEmpty()))
+                .toList();
+        List<String> known =
+                regions.stream().filter(each -> !linkOf(each).isEmpty()).toList();
+        if (!byDns) {
+            regions.stream().filter(each -> !known.contains(each)).forEach(each -> stateAssumption(each, known));
+        }
+        List<NamedEndpoint> named =
+                known.stream().flatMap(each -> linkOf(each).stream()).toList();
+        if (named.isEmpty()) {
+            return Optional.empty();
+        }
+        NamedEndpoint first = named.getFirst();
+        boolean isGuess = known.size() < regions.size();
+        boolean isShared = named.stream().allMatch(each -> each.region().equals(first.region()));
+        boolean onlyReads = named.stream().allMatch(each -> each.form() == EndpointForm.READER);
+        if (isShared && first.region().equals(GLOBAL)) {
+            // The global writer endpoint would hide the defects of the records.
+            if (!byDns) {
+                setEndpoint(GLOBAL, first, isGuess);
+            }
+        } else if (sketch.database.isDsql() && !byDns && known.stream().allMatch(this::usesOwnCluster)) {
+            return Optional.empty(); // The model's clients use the peer of their own region too.
+        } else if (onlyReads && !forwards()) {
+            reportAll(known, home);
+        } else if (regions.size() > 1 && canMove && known.stream().allMatch(this::usesOwnCluster)) {
+            setEndpoint("regional", first, isGuess);
+            known.stream().filter(each -> !each.equals(home)).forEach(this::checkStandby);
+        } else if (isShared
+                && !(isGuess && first.region().equals(known.getFirst()))
+                && !byDns
+                && named.stream().allMatch(this::isFixed)
+                && !movesClients
+                && (!routing.has("home") || first.region().equals(routing.text("home")))) {
+            setEndpoint("regional", first, isGuess);
+            return Optional.of(first)
+                    .filter(each -> !routing.has("home")
+                            && (regions.size() > 1 || !each.region().equals(home)));
+        } else {
+            reportAll(known, home);
+        }
+        return Optional.empty();
+    }
+
+    private boolean usesOwnCluster(String region) {
+        return linkOf(region).stream().allMatch(each -> each.region().equals(region));
+    }
+
+    private boolean forwards() {
+        SketchedSetting mode = sketch.settings.get("aurora-global.write-forwarding");
+        return mode != null && !mode.value().equals("off");
+    }
+
+    private void stateAssumption(String region, List<String> known) {
+        String assumed = sketch.database.isDsql() ? "that of its own region" : "the one that " + SETTING + " gives";
+        users.get(region).stream()
+                .findFirst()
+                .ifPresentOrElse(
+                        each -> sketch.caveats.add("the files do not show the database endpoint of the application in "
+                                + region + ", so it is assumed to use "
+                                + (known.isEmpty() ? assumed : "the same kind as in " + known.getFirst()) + " ("
+                                + flag(each) + " states it)"),
+                        () -> {
+                            if (known.isEmpty() && !sketch.database.isDsql()) {
+                                sketch.caveats.add("the files do not show the database endpoint of the application, so"
+                                        + " it is assumed to use the global writer endpoint, unless " + SETTING
+                                        + " says otherwise");
+                            }
+                        });
+    }
+
+    /** A promoted cluster takes writes at its writer endpoint. An application that forwards through the reader endpoint must change it. */
+    private void checkStandby(String region) {
+        NamedEndpoint link = linkOf(region).getFirst();
+        if (link.form() == EndpointForm.READER && !forwards()) {
+            report(
+                    FindingKind.UNVERIFIED_STANDBY,
+                    link,
+                    "it names only a reader endpoint. Check that it can write after a failover to " + region);
+        } else if (link.form() != EndpointForm.READER && forwards()) {
+            sketch.fallbacks.put(
+                    "aurora-global.repoint",
+                    new SketchedSetting("0s", link.user().address()));
+            sketch.approximate(
+                    link.user(),
+                    "the cluster in " + region + " is assumed to forward the writes of "
+                            + link.user().address()
+                            + ", although AWS documents forwarding only for the reader endpoint");
+        }
+    }
+
+    private void setEndpoint(String value, NamedEndpoint source, boolean isGuess) {
+        if (sketch.database.isDsql()) {
+            return;
+        }
+        SketchedSetting earlier = sketch.settings.get(SETTING);
+        if (earlier != null && !earlier.value().endsWith(value)) {
+            sketch.assume(SETTING, GLOBAL, source.user());
+            report(
+                    FindingKind.FIXED_ENDPOINT,
+                    source,
+                    "only some workloads use the global writer endpoint, but all simulated ones do");
+        } else if (isGuess || source.form() == EndpointForm.CLUSTER) {
+            sketch.assume(SETTING, value, source.user());
+        } else {
+            sketch.set(SETTING, value, source.user());
+        }
+    }
+
+    /** Reports each endpoint that can stop taking the application's writes while the simulated one takes them. */
+    private void reportAll(List<String> regions, String home) {
+        for (String region : regions) {
+            for (NamedEndpoint each : linkOf(region)) {
+                String named = each.form() == EndpointForm.READER ? "only a reader endpoint" : "an endpoint";
+                String subject = "the files give it " + named + " in " + each.region()
+                        + ", which is not simulated. Check that it can write after ";
+                if (each.region().equals(GLOBAL)) {
+                    continue;
+                }
+                boolean isAway = !each.region().equals(home);
+                if (!sketch.database.isDsql() && (!isAway || !each.region().equals(region))) {
+                    report(FindingKind.FIXED_ENDPOINT, each, subject + "a change of the primary region");
+                }
+                if (sketch.database.isDsql() || isAway) {
+                    report(FindingKind.UNVERIFIED_STANDBY, each, subject + "traffic has moved");
+                }
+            }
+        }
+    }
+
+    private void report(FindingKind kind, NamedEndpoint link, String message) {
+        sketch.report(kind, link.user(), message + " (" + flag(link.user()) + " states its endpoint)");
+    }
+
+    private String flag(CloudResource user) {
+        boolean isGlobal = !sketch.database.isDsql() && sketch.endpoints().size() > 1;
+        return user.get("endpoint").flag(isGlobal ? GLOBAL + "|REGION" : "REGION");
+    }
+}
