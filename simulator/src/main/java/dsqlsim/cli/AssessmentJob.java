@@ -4,7 +4,6 @@ import dsqlsim.assess.AssessmentFiles;
 import dsqlsim.assess.AssessmentFolder;
 import dsqlsim.assess.AssessmentListener;
 import dsqlsim.assess.Assessor;
-import dsqlsim.assess.SharedRunner;
 import dsqlsim.assess.matrix.AssessmentRequest;
 import dsqlsim.cli.AssessmentOutputs.DocumentFile;
 import dsqlsim.cli.Terminal.Progress;
@@ -25,7 +24,6 @@ import dsqlsim.risk.RiskStudy;
 import dsqlsim.run.ModelOrigin;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.study.StudyStore;
 import dsqlsim.vocabulary.WarningKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -196,8 +194,7 @@ final class AssessmentJob {
                 Output.error(spec.commandLine().getErr(), "resuming: " + store.storedRuns() + " runs are in " + folder);
             }
             try {
-                files = new SharedRunner(options.threads(), workers, store == null ? StudyStore.inMemory() : store)
-                        .assess(request, writer);
+                files = Assessor.assess(request, options.threads(), workers, store, writer);
                 if (risk) { // The final document waits for that study.
                     writer.stageEnded(files);
                 }

@@ -3,7 +3,7 @@ package dsqlsim.cli;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dsqlsim.assess.SharedRunner;
+import dsqlsim.assess.Assessor;
 import dsqlsim.files.JsonFormat;
 import dsqlsim.json.JsonObject;
 import dsqlsim.lab.LabAssessment;
@@ -14,7 +14,6 @@ import dsqlsim.run.conclude.ProgramVersion;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
-import dsqlsim.study.StudyStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -237,8 +236,7 @@ final class LabServer implements AutoCloseable {
 
     private static String assess(LabAssessment assessment) throws InterruptedException {
         try {
-            return assessment.answer(
-                    new SharedRunner(CORES, null, StudyStore.inMemory()).assess(assessment.request(), assessment));
+            return assessment.answer(Assessor.assess(assessment.request(), CORES, null, null, assessment));
         } catch (IOException e) {
             throw new UncheckedIOException(e); // A store in memory cannot fail, so the browser has disconnected.
         }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.answers.LoggedRun.LoggedRequest;
-import dsqlsim.evidence.FailureOutcome;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.report.FailureHarm;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
@@ -117,9 +117,9 @@ class LongerRunTest implements AnswerProperty {
                 .isCloseTo(LoggedRun.rto(shorter.rto()), within(connects ? 1 : 0.01));
 
         if (shorter.dataLoss().is(ExtentKind.MEASURED)) {
-            assertThat(FailureOutcome.dataAtRiskSeconds(longer))
+            assertThat(FailureHarm.of(longer).secondsAtRisk())
                     .as("data at risk")
-                    .isCloseTo(FailureOutcome.dataAtRiskSeconds(shorter), within(0.01));
+                    .isCloseTo(FailureHarm.of(shorter).secondsAtRisk(), within(0.01));
         } else if (shorter.dataLoss().seconds() > 0 && longer.dataLoss().is(ExtentKind.AT_LEAST)) {
             assertThat(longer.dataLoss().seconds())
                     .as("a growing loss")

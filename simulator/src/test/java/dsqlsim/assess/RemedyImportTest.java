@@ -7,12 +7,12 @@ import dsqlsim.assess.advice.Assessments;
 import dsqlsim.assess.matrix.CellMeasurement;
 import dsqlsim.assess.matrix.Symptom;
 import dsqlsim.assess.matrix.SystemFile;
-import dsqlsim.assess.matrix.TargetTrial;
 import dsqlsim.assess.matrix.Trials;
 import dsqlsim.assess.remedy.RealSetting;
 import dsqlsim.assess.remedy.Remedies;
 import dsqlsim.assess.remedy.SystemChange;
 import dsqlsim.cli.ImportedText;
+import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.report.Verdict;
 import dsqlsim.testing.Campaign;
 import java.io.IOException;
@@ -140,7 +140,7 @@ class RemedyImportTest {
         SystemFile promised = SystemChange.apply(flawed, proposed).orElseThrow();
         SystemFile actual = imported(columns.get(0) + " " + columns.get(3), overrides);
         List<CellMeasurement> both = Stream.of(promised, actual)
-                .map(each -> TargetTrial.worst(trials.row(each, Assessments.row(each, row)))
+                .map(each -> CaseEvidence.worst(trials.row(each, Assessments.row(each, row)))
                         .measured())
                 .toList();
 

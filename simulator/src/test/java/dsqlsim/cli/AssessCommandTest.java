@@ -93,7 +93,7 @@ class AssessCommandTest {
         Files.createDirectories(several.resolve("runs"));
         int number = 0;
         for (String each : expected.keySet()) {
-            boolean run = each.matches("runs.[0-9a-f]{8}\\.json");
+            boolean run = each.matches("runs.[0-9a-f]{32}\\.json");
             if (run && number++ == 0) {
                 Files.writeString(several.resolve(each), "{\"run\": ");
             } else if (run ? number % 2 == 1 : each.equals("plan.json")) {

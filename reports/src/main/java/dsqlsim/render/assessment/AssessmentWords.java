@@ -537,7 +537,7 @@ public final class AssessmentWords {
     static Optional<String> workloadsDown(FailureEffect effect, boolean withOthers) {
         Map<String, Extent> all =
                 effect.detail().workloads() == null ? Map.of() : effect.detail().workloads();
-        Extent longest = all.values().stream().reduce(Extent.of(0, true), Extent::worse);
+        Extent longest = all.values().stream().reduce(Extent.of(0, true), Extent::max);
         Predicate<Extent> spared = each -> each.is(ExtentKind.MEASURED)
                 && (longest.is(ExtentKind.UNTIL_REPAIR) || 2 * each.seconds() < longest.seconds());
         List<String> names = all.keySet().stream()
@@ -546,7 +546,7 @@ public final class AssessmentWords {
                 .toList();
         return all.values().stream()
                 .filter(spared)
-                .reduce(Extent::worse)
+                .reduce(Extent::max)
                 .map(rest -> "workload " + Words.listed(names) + (withOthers ? "; the others: " + text(rest) : ""));
     }
 

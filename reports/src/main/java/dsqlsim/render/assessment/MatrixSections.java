@@ -180,10 +180,7 @@ final class MatrixSections {
                 && AssessmentWords.isScreened(fixed)
                 && AssessmentWords.worst(fixed.effect()).seconds()
                         <= AssessmentWords.worst(AssessmentWords.shown(now)).seconds()
-                && now.effect()
-                        .dataLoss()
-                        .worse(fixed.effect().dataLoss())
-                        .equals(now.effect().dataLoss());
+                && Extent.ORDER.compare(fixed.effect().dataLoss(), now.effect().dataLoss()) <= 0;
     }
 
     private static String titleOf(List<MatrixCell> fixed) {

@@ -12,6 +12,7 @@ import dsqlsim.text.Figures;
 import dsqlsim.words.Tone;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BinaryOperator;
 
 /**
  * The data that faults cost, with lost, unavailable and overwritten commits kept apart.
@@ -107,7 +108,7 @@ public record DataLoss(
                 isUnaudited(result),
                 faults.stream()
                         .map(FaultResult::dataLoss)
-                        .reduce(Extent.of(0, true), Extent::worse)
+                        .reduce(Extent.of(0, true), BinaryOperator.maxBy(Extent.ORDER))
                         .kind());
     }
 

@@ -45,7 +45,7 @@ public final class RiskFigures {
 
     public static String lost(RiskOfDesign design) {
         double mean = design.commitsLost().mean();
-        return (mean == 0 ? "none seen" : commits(mean)) + (design.overwrites() ? "*" : "");
+        return mean == 0 ? "none seen" : commits(mean);
     }
 
     /** Two digits say all that such a figure is worth. */

@@ -90,7 +90,9 @@ final class RiskHeadline {
         }
         RiskOfDesign best = ranked.get(0);
         String loss = best.commitsLost().mean() == 0
-                ? "It lost no commit in any run."
+                ? best.overwrites()
+                        ? "It silently overwrote updates, but lost no other commit in any run."
+                        : "It lost no commit in any run."
                 : "Its expected data loss is "
                         + RiskFigures.commits(best.commitsLost().mean()) + " commits per year.";
         if (ranked.size() == 1) {

@@ -106,11 +106,6 @@ public final class RiskReport {
                         Tone.SOFT,
                         "Expected values from " + runs()
                                 + " runs per architecture. The upper bound includes outcomes that these runs did not show; more runs (--runs) lower it."));
-        if (ran.stream().anyMatch(RiskOfDesign::overwrites)) {
-            blocks.add(new ReportText(
-                    Tone.SOFT,
-                    "* This architecture also overwrites updates silently. They are not counted as lost commits."));
-        }
         if (result.failures().stream().anyMatch(FailureSource::assumed)) {
             blocks.add(new ReportText(ASSUMED).only(FULL));
         }

@@ -304,7 +304,7 @@ public final class SweepReport {
                 .allMatch(each -> PeriodTable.text(each.summary().downtime()).equals(shortest));
         String loss = sorted.stream()
                 .flatMap(each -> Stream.ofNullable(each.summary().dataAtRisk()))
-                .reduce(Extent::worse)
+                .reduce(Extent::max)
                 .filter(each -> each.seconds() > 0)
                 .map(each -> " Most data at risk: " + each.text() + ".")
                 .orElse("");

@@ -240,7 +240,7 @@ public final class RunFigures {
                 && faults.stream().anyMatch(each -> each.findings().rtoFrom() != null)) {
             Extent counted = faults.stream()
                     .map(FaultResult::downtime)
-                    .reduce(Extent::worse)
+                    .reduce(Extent::max)
                     .orElseThrow();
             String note = "counted from the repair; " + worst.get().value() + " in all";
             return new Headline(label, "rto", counted.text(), note, tone(counted.seconds()));

@@ -25,6 +25,7 @@ import dsqlsim.render.narrative.VerdictWords;
 import dsqlsim.render.narrative.WorstOutage;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.Extent;
+import dsqlsim.report.FailureHarm;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.InputDetail;
 import dsqlsim.report.OutageEvidence.DecidingWait;
@@ -217,7 +218,7 @@ public final class Summarizer {
         List<Extent> all = new ArrayList<>();
         RunResult written = RunAsWritten.of(result);
         written.faults().stream().filter(each -> !FaultWords.isResponse(each)).forEach(each -> {
-            all.add(StudySummary.downtimeOf(each));
+            all.add(FailureHarm.of(each).downtime());
             all.add(Extent.of(0, !WorstOutage.isUnknown(each)));
         });
         for (Replications.WorstRun each : written.replications().worst()) {
@@ -235,7 +236,7 @@ public final class Summarizer {
 
     private Extent longest(List<Extent> extents, String metric) {
         Extent worst =
-                extents.stream().reduce(Extent.of(FigureOverRuns.highest(result, metric, 0.0), true), Extent::worse);
+                extents.stream().reduce(Extent.of(FigureOverRuns.highest(result, metric, 0.0), true), Extent::max);
         boolean complete = extents.stream().allMatch(each -> each.is(Extent.ExtentKind.MEASURED))
                 && FigureOverRuns.find(result, metric)
                         .filter(each -> each.never() > 0)

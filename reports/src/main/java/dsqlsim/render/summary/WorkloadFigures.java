@@ -86,7 +86,7 @@ public final class WorkloadFigures {
             for (RecoveryTime time : times) {
                 Extent own = total(fault, time);
                 complete &= own.is(ExtentKind.MEASURED);
-                if (!worst.worse(own).equals(worst)) {
+                if (Extent.ORDER.compare(own, worst) > 0) {
                     worst = own;
                     detail = detail(time.downtime());
                 }
@@ -128,7 +128,7 @@ public final class WorkloadFigures {
                     double seconds = each.transactions().slowest();
                     return Extent.of(seconds, seconds <= StateRank.orZero(finished));
                 })
-                .reduce(Extent::worse);
+                .max(Extent.ORDER);
     }
 
     /** Returns true if a workload completed only reads and had no abort, so that its abort rate says nothing. */

@@ -3,6 +3,7 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.text.Figures;
+import java.util.Comparator;
 
 /**
  * A downtime or a data loss, with the kind of evidence for its length.
@@ -16,7 +17,12 @@ public record Extent(
         @JsonProperty(required = true) ExtentKind kind,
         @JsonProperty(required = true) double seconds) {
 
-    /** The meaning of an extent's seconds. */
+    /** Orders extents by what they prove. One that lasts until the repair is the longest. */
+    public static final Comparator<Extent> ORDER = Comparator.comparing(
+                    (Extent each) -> each.is(ExtentKind.UNTIL_REPAIR))
+            .thenComparingDouble(Extent::seconds);
+
+    /** The meaning of an extent's seconds, from the most certain to the least. */
     public enum ExtentKind {
         /** The run shows the start and the end. */
         @JsonProperty("measured")
@@ -43,12 +49,9 @@ public record Extent(
         return kind == other;
     }
 
-    /** Returns the one that lasts until the repair, or else the longer one. */
-    public Extent worse(Extent other) {
-        if (is(ExtentKind.UNTIL_REPAIR) != other.is(ExtentKind.UNTIL_REPAIR)) {
-            return is(ExtentKind.UNTIL_REPAIR) ? this : other;
-        }
-        return other.seconds > seconds ? other : this;
+    /** Returns the worst case of both: the larger seconds, with the less certain kind. A shorter lower bound can hide a longer extent. */
+    public Extent max(Extent other) {
+        return new Extent(kind.compareTo(other.kind) >= 0 ? kind : other.kind, Math.max(seconds, other.seconds));
     }
 
     /** Returns {@code 80.3 s}, {@code at least 65 s} or {@code until the repair}. A lower bound of 0 is {@code unknown}. */

@@ -245,8 +245,8 @@ public record RiskResult(
      *
      * @param architecture the name of the architecture
      * @param minutesAway the minutes of downtime in a year, for the users of any region; null with an {@code error}
-     * @param commitsLost the acknowledged commits that are lost in a year; null with an {@code error}
-     * @param anyLost the probability that any acknowledged commit is lost; null with an {@code error}
+     * @param commitsLost the acknowledged commits that failures lose or silently overwrite in a year; null with an {@code error}
+     * @param anyLost the probability that any acknowledged commit is lost or overwritten; null with an {@code error}
      * @param longer the probability of an outage that exceeds each length, the shortest first
      * @param causes the downtime by the failure that causes it, the largest first
      * @param parts the downtime by recovery phase, the largest first
@@ -257,7 +257,7 @@ public record RiskResult(
      * @param availability annual availability by time, 0 to 1; derived from {@code minutesAway}
      * @param objectives the scenario's objectives, each against the worst single failure of its type
      * @param notRun the combinations of two failures that no run covered, the most frequent first
-     * @param overwrites true if the architecture silently overwrote updates in the runs; these do not count as lost commits
+     * @param overwrites true if the architecture silently overwrote updates in the runs, also in normal operation. Up to 0.13.0, none of them counts as lost
      * @param unrecovered the failures from which the architecture does not recover before their repair
      * @param duplicates true if a transaction took effect twice in some run; left out otherwise, and up to 0.12.0
      */

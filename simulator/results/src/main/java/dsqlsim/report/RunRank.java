@@ -13,8 +13,7 @@ import java.util.Objects;
 public record RunRank(Extent rto, RunStatus status, long failed) {
 
     private static final Comparator<RunRank> ORDER = Comparator.comparing(
-                    (RunRank each) -> each.rto != null && each.rto.is(Extent.ExtentKind.UNTIL_REPAIR))
-            .thenComparingDouble(each -> each.rto == null ? -1 : each.rto.seconds())
+                    (RunRank each) -> each.rto == null ? Extent.of(-1, true) : each.rto, Extent.ORDER)
             .thenComparingInt(each -> List.of(RunStatus.UNKNOWN, RunStatus.FAIL).indexOf(each.status))
             .thenComparingLong(RunRank::failed);
 

@@ -114,18 +114,18 @@ public record StudySummary(
                 .filter(each -> each.verdict() == SafetyVerdict.VIOLATED && !each.expected())
                 .forEach(each -> reasons.putIfAbsent(
                         Verdict.MISSED, new RunReason("the safety check " + each.check() + " is violated")));
-        Extent down = null;
-        Extent loss = null;
         for (FaultResult each : faults) {
             reasons.putIfAbsent(VerdictRules.objectives(List.of(each), List.of()), reason(each));
-            if (each.noEffect() == null) {
-                down = worse(down, downtimeOf(ObservedOutages.of(each)));
-                loss = worse(loss, each.dataLoss());
-            }
         }
-        if (down != null && metrics.get("rto") != null) {
+        boolean tested = faults.stream().anyMatch(each -> each.noEffect() == null);
+        FailureHarm harm = FailureHarm.of(ObservedOutages.of(faults));
+        Extent down = tested ? harm.downtime() : null;
+        Extent loss = tested ? harm.dataAtRisk() : null;
+        if (tested
+                && metrics.get("rto") != null
+                && faults.stream().allMatch(each -> each.findings().rtoFrom() == null)) {
             // Up to 0.10.0, only this metric covers an outage that faults share.
-            down = worse(down, Extent.of(metrics.get("rto"), true));
+            down = max(down, Extent.of(metrics.get("rto"), true));
         }
         reasons.putIfAbsent(
                 VerdictRules.objectives(List.of(), workloads), new RunReason("the load fails without any fault"));
@@ -161,14 +161,6 @@ public record StudySummary(
                 null);
     }
 
-    /** Returns the downtime of a fault. It is a lower bound if service can still stop after the run. */
-    public static Extent downtimeOf(FaultResult fault) {
-        Verdict verdict = VerdictRules.worst(List.of(fault), VerdictRules::rtoVerdict);
-        boolean threatened = fault.findings().questions().threat().isPresent()
-                && (verdict == Verdict.UNKNOWN || verdict == Verdict.MISSED);
-        return worse(fault.downtime(), Extent.of(0, !threatened));
-    }
-
     /** Summarizes a result of any release. */
     public static StudySummary of(
             RunResult of, List<WorkloadStates> states, Extent downtime, Extent dataAtRisk, Double cost) {
@@ -181,7 +173,7 @@ public record StudySummary(
         StudySummary one = of(seed, of.faults(), of.workloads(), of.expectations(), of.safety(), of.metrics());
         int runs = of.replications().count();
         RunStatus status = RunStatus.of(of);
-        Extent down = worse(downtime, one.downtime);
+        Extent down = max(downtime, one.downtime);
         long sum = one.attempts * runs;
         return new StudySummary(
                 status,
@@ -268,12 +260,9 @@ public record StudySummary(
         return limits.size() == 1 ? limits.iterator().next() : null;
     }
 
-    /** The result is a lower bound if either extent is one. */
-    private static Extent worse(Extent one, Extent other) {
-        if (one == null || other == null) {
-            return one == null ? other : one;
-        }
-        return new Extent(Collections.max(List.of(one.kind(), other.kind())), Math.max(one.seconds(), other.seconds()));
+    /** Either extent is null if its runs tested no fault. */
+    private static Extent max(Extent one, Extent other) {
+        return one == null ? other : other == null ? one : one.max(other);
     }
 
     /** Merges the summary of later runs into this one. */
@@ -283,8 +272,8 @@ public record StudySummary(
         int same = later.severity() == severity() ? alike + later.alike : severest.alike;
         boolean mixed =
                 severest.status == RunStatus.FAIL && same < all && unknownRuns() != null && later.unknownRuns() != null;
-        Extent down = worse(downtime, later.downtime);
-        Extent loss = worse(dataAtRisk, later.dataAtRisk);
+        Extent down = max(downtime, later.downtime);
+        Extent loss = max(dataAtRisk, later.dataAtRisk);
         Double most = cost == null || (later.cost != null && later.cost > cost) ? later.cost : cost;
         long sum = attempts + later.attempts;
         RunAccount shown =

@@ -8,12 +8,9 @@ import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.DoubleBinaryOperator;
-import java.util.stream.Stream;
 
 /**
  * The headline figures of one architecture in a comparison. Each figure is the worst value over failed regions, client regions,
@@ -154,23 +151,6 @@ public record WorstCase(
         public CaseDetail {
             rtoByRegion = Frozen.map(rtoByRegion);
         }
-
-        private CaseDetail orWorse(CaseDetail other, CaseDetail worstRun) {
-            Map<String, Double> longest = new LinkedHashMap<>(rtoByRegion);
-            other.rtoByRegion.forEach((region, seconds) -> {
-                Double known = longest.getOrDefault(region, seconds);
-                longest.put(region, known == null || seconds == null ? null : Double.valueOf(Math.max(known, seconds)));
-            });
-            return new CaseDetail(
-                    VerdictRules.worst(rtoVerdict, other.rtoVerdict),
-                    VerdictRules.worst(rpoVerdict, other.rpoVerdict),
-                    either(availabilityTime, other.availabilityTime, Math::min),
-                    longest,
-                    extended || other.extended,
-                    restoredFromBackup || other.restoredFromBackup,
-                    worstRun.loadReducedAt,
-                    damaged || other.damaged);
-        }
     }
 
     /** Returns the entry of an architecture whose simulation failed. */
@@ -239,43 +219,6 @@ public record WorstCase(
         return recovered && rto != null && lost + unavailable + overwritten == 0 && !leavesDamage();
     }
 
-    /** Returns the worse value of each figure. Both must have figures. */
-    public WorstCase orWorse(WorstCase other) {
-        WorstCase longer = outage() >= other.outage() ? this : other;
-        return WorstCase.builder()
-                .architecture(architecture)
-                .struck(worse(other).struck)
-                .verdict(VerdictRules.worst(verdict, other.verdict))
-                .lost(Math.max(lost, other.lost))
-                .unavailable(Math.max(unavailable, other.unavailable))
-                .allUnavailable(allUnavailable || other.allUnavailable)
-                .rpo(Math.max(rpo, other.rpo))
-                .rto(longer.rto)
-                .recovered(longer.recovered)
-                .parts(longer.parts)
-                .overwritten(Math.max(overwritten, other.overwritten))
-                .commitP50(slower(commitP50, other.commitP50))
-                .commitP50Struck(slower(commitP50Struck, other.commitP50Struck))
-                .costMonth(either(costMonth, other.costMonth, Math::max))
-                .detail(
-                        detail == null || other.detail == null
-                                ? null
-                                : detail.orWorse(other.detail, worse(other).detail))
-                .findings(CaseFindings.of(
-                                RpoExposure.greater(
-                                        findingsOrNone().exposure(),
-                                        other.findingsOrNone().exposure()),
-                                List.of(service(), other.service()))
-                        .withWorst(
-                                Stream.of(this, other)
-                                        .map(each -> each.findingsOrNone().downtime()),
-                                Stream.of(this, other)
-                                        .map(each -> each.findingsOrNone().dataLoss()),
-                                Stream.of(this, other)
-                                        .map(each -> each.findingsOrNone().settled())))
-                .build();
-    }
-
     /** Returns a copy with the range of the RTO. */
     public WorstCase ranging(RecoveryRange other) {
         return toBuilder().range(other).build();
@@ -284,36 +227,5 @@ public record WorstCase(
     /** Returns a copy with the expected annual downtime. */
     public WorstCase costing(Double minutes) {
         return toBuilder().minutesAway(minutes).build();
-    }
-
-    /** Ranks an unknown RTO above every known one, because the worst case is then unknown too. */
-    private double outage() {
-        return !recovered ? Double.POSITIVE_INFINITY : rto == null ? Double.MAX_VALUE : rto;
-    }
-
-    /** Compares by RTO, then by loss. A tie goes to this case, unless no fault affected it. */
-    private WorstCase worse(WorstCase other) {
-        if (struck == null || other.struck == null) {
-            return other.struck == null ? this : other;
-        }
-        int byOutage = Double.compare(outage(), other.outage());
-        if (byOutage == 0 && isDegraded() != other.isDegraded()) {
-            return isDegraded() ? other : this;
-        }
-        int worse = byOutage != 0 ? byOutage : Long.compare(lost + unavailable, other.lost + other.unavailable);
-        return worse >= 0 ? this : other;
-    }
-
-    private static Double either(Double one, Double other, DoubleBinaryOperator worse) {
-        if (one == null || other == null) {
-            return one == null ? other : one;
-        }
-        return worse.applyAsDouble(one, other);
-    }
-
-    private static Map<String, Double> slower(Map<String, Double> one, Map<String, Double> other) {
-        Map<String, Double> slower = new LinkedHashMap<>(one);
-        other.forEach((region, seconds) -> slower.merge(region, seconds, Math::max));
-        return slower;
     }
 }

@@ -181,7 +181,7 @@ class VerdictRulesTest {
     /** A fault has one data loss, so the worse of two remains. */
     private static FaultResult withLoss(FaultResult fault, Extent loss) {
         Extent earlier = fault.findings().dataLoss();
-        return fault.withExtents(null, earlier == null ? loss : earlier.worse(loss));
+        return fault.withExtents(null, earlier == null ? loss : earlier.max(loss));
     }
 
     private static FaultResult awaiting(FaultResult fault, DeadlineKind kind) {

@@ -11,14 +11,12 @@ import dsqlsim.run.ModelOrigin;
 import dsqlsim.run.conclude.ModelId;
 import dsqlsim.run.conclude.Reproduction;
 import dsqlsim.scenario.parse.Library;
-import dsqlsim.study.StudyStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +28,7 @@ import java.util.regex.Pattern;
  * The folder of {@code assess --out}. {@code plan.json} identifies the assessment, and {@code runs} has one file for each finished run.
  * Every file is written beside its target and then moved, so an interruption leaves no partial file.
  */
-public final class AssessmentFolder implements StudyStore {
+public final class AssessmentFolder {
     private static final String PLAN = "plan.json";
     private static final String RUNS = "runs";
 
@@ -175,7 +173,7 @@ public final class AssessmentFolder implements StudyStore {
 
     /** Returns the number of runs that are done. */
     public long storedRuns() throws IOException {
-        return folder.countRuns("[0-9a-f]{8}[.]json");
+        return folder.countRuns();
     }
 
     /** Returns the stored result if it has the rows of a request, and its last stage or a later one. */
@@ -291,22 +289,7 @@ public final class AssessmentFolder implements StudyStore {
         folder.write(path, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String name(int batch) {
-        return RUNS + "/" + HexFormat.of().toHexDigits(batch) + ".json";
-    }
-
-    @Override
-    public boolean has(int batch) {
-        return Files.exists(folder.path().resolve(name(batch)));
-    }
-
-    @Override
-    public byte[] read(int batch) throws IOException {
-        return Files.readAllBytes(folder.path().resolve(name(batch)));
-    }
-
-    @Override
-    public void write(int batch, byte[] file) throws IOException {
-        folder.write(name(batch), file);
+    RunFolder runs() {
+        return folder;
     }
 }

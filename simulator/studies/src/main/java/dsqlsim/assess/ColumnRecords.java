@@ -1,7 +1,6 @@
 package dsqlsim.assess;
 
 import dsqlsim.architecture.Architecture.Family;
-import dsqlsim.assess.matrix.CellMeasurement;
 import dsqlsim.assess.matrix.CellMeasurement.FailedWork;
 import dsqlsim.assess.matrix.CellMeasurement.NormalOperation;
 import dsqlsim.assess.matrix.CellScenario;
@@ -11,6 +10,7 @@ import dsqlsim.assess.matrix.TargetTrial;
 import dsqlsim.assess.matrix.TargetTrial.TargetRun;
 import dsqlsim.assess.matrix.Trials;
 import dsqlsim.diagnosis.BilledInstances;
+import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.evidence.InputLines;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.ClientGroup;
@@ -25,6 +25,8 @@ import dsqlsim.report.EffectDetail.RunExtremes;
 import dsqlsim.report.EffectDetail.TransactionToll;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.report.FailureHarm;
+import dsqlsim.report.FailureHarm.OutageEnd;
 import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
@@ -49,15 +51,8 @@ record ColumnRecords(Trials trials) {
     /** Returns the cell of a row. {@code paths} gives the path of a trial's scenario: first the worst one's, and then a rare miss's. */
     MatrixCell cell(RowTrial row, Function<TargetTrial, String> paths) {
         TargetTrial worst = row.worst();
-        RunShare share = worst.share();
-        for (TargetTrial each : row.targets()) {
-            // In a passing row, the target with the longest passing run need not be the one with misses.
-            if (worst.passes()
-                    && each.share().met() * share.runs()
-                            < share.met() * each.share().runs()) {
-                share = each.share();
-            }
-        }
+        // In a passing row, the target with the longest passing run need not be the one with misses.
+        RunShare share = worst.verdict() == Verdict.MET ? row.evidence().share() : worst.share();
         String scenarioPath = paths.apply(worst);
         RareMiss miss = row.rareMiss()
                 .map(each -> new RareMiss(
@@ -97,7 +92,7 @@ record ColumnRecords(Trials trials) {
                 .filter(run -> run.effect() != null && (miss == null || run.verdict() != Verdict.MISSED))
                 .map(run -> run.effect().detail().workloads())
                 .filter(Objects::nonNull)
-                .forEach(run -> run.forEach((name, downtime) -> workloads.merge(name, downtime, Extent::worse)));
+                .forEach(run -> run.forEach((name, downtime) -> workloads.merge(name, downtime, Extent::max)));
         return effect.with(
                 effect.rpo(),
                 effect.unknown(),
@@ -171,33 +166,27 @@ record ColumnRecords(Trials trials) {
 
     /** Returns the largest figures of all runs; null if the row's effect has them. */
     private static RunExtremes extremes(RowTrial row, @Nullable RareMiss miss) {
-        List<CellMeasurement> runs = new ArrayList<>();
-        row.targets().forEach(target -> target.runs().forEach(each -> runs.add(each.measured())));
+        List<TargetRun> runs = row.evidence().runs();
+        FailureHarm all = CaseEvidence.extremes(runs);
         FailureEffect shown = row.effect();
-        FailureEffect worst = shown;
-        Double rpo = shown.rpo();
-        int missed = 0;
-        for (CellMeasurement run : runs) {
-            FailureEffect each = run.effect() == null ? shown : run.effect();
-            if (!worst.downtime().is(ExtentKind.UNTIL_REPAIR)
-                    && !worst.downtime().worse(each.downtime()).equals(worst.downtime())) {
-                worst = each;
-            }
-            // A run that ended during the recovery shows only a part of its loss.
-            Double own = each.dataLoss().is(ExtentKind.AT_LEAST)
-                    ? (Double) each.dataLoss().seconds()
-                    : each.rpo();
-            rpo = rpo == null || own == null ? null : (Double) Math.max(rpo, own);
-            missed += run.verdict() == Verdict.MISSED ? 1 : 0;
-        }
-        // The shown run may outlast a longer one that was measured.
-        double rto = Math.max(downtime(worst), downtime(shown));
-        Extent longest = worst.downtime().is(ExtentKind.MEASURED)
-                ? Extent.of(worst.downtime().seconds(), shown.downtime().is(ExtentKind.MEASURED))
-                : worst.downtime();
-        return miss == null && worst.equals(shown) && Objects.equals(rpo, shown.rpo())
+        Double rpo = shown.rpo() == null
+                        || (all.dataAtRisk().is(ExtentKind.UNTIL_REPAIR)
+                                && (all.commits().allUnavailable()
+                                        || all.commits().damaged()))
                 ? null
-                : new RunExtremes(Double.isFinite(rto) ? (Double) rto : null, rpo, runs.size(), missed, longest, miss);
+                : (Double) Math.max(shown.rpo(), all.dataAtRisk().seconds());
+        // Every run that lasts until the repair is as long as any other.
+        boolean shownIsLongest =
+                shown.downtime().is(ExtentKind.UNTIL_REPAIR) || all.downtime().equals(shown.downtime());
+        if (miss == null && shownIsLongest && Objects.equals(rpo, shown.rpo())) {
+            return null;
+        }
+        Extent longest = shownIsLongest ? shown.downtime() : all.downtime();
+        double rto = Math.max(downtime(shown), shownIsLongest ? 0 : longest.seconds());
+        boolean ends = Double.isFinite(rto) && (shownIsLongest || all.end() != OutageEnd.OPEN);
+        long missed =
+                runs.stream().filter(each -> each.verdict() == Verdict.MISSED).count();
+        return new RunExtremes(ends ? (Double) rto : null, rpo, runs.size(), (int) missed, longest, miss);
     }
 
     /** Returns the length of an outage; infinite if it did not end. */

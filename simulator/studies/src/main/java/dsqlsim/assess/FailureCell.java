@@ -13,8 +13,8 @@ import dsqlsim.assess.matrix.SystemTarget;
 import dsqlsim.assess.matrix.TargetTrial;
 import dsqlsim.assess.matrix.TargetWriter;
 import dsqlsim.assess.remedy.FindingCause;
+import dsqlsim.evidence.CaseRunner;
 import dsqlsim.evidence.FailureOutcome;
-import dsqlsim.evidence.FailureRun;
 import dsqlsim.evidence.RunRequest;
 import dsqlsim.fault.Fault;
 import dsqlsim.refit.FileFault;
@@ -151,9 +151,8 @@ public final class FailureCell {
     /** Simulates a variation of {@link #text} at full size, with safety checks, until its outcome is known. */
     public static FailureOutcome simulate(Scenario varied, boolean awaitsOperator) {
         RunRequest request = RunRequest.verdict(ScaleModel.NONE);
-        return new FailureRun(
-                        varied, varied.seed(), Options.STANDARD, awaitsOperator ? request.awaitingOperator() : request)
-                .simulate();
+        return CaseRunner.simulate(
+                varied, varied.seed(), Options.STANDARD, awaitsOperator ? request.awaitingOperator() : request);
     }
 
     /** Returns the cause that the run shows for the miss of one fault. */

@@ -11,6 +11,6 @@
  * and {@code AssessmentDrills} adds the drills.
  *
  * <p>Every run is a function of its scenario text, and every decision is a function of runs. Threads, workers and resuming therefore cannot
- * change a result. Only {@code SharedRunner} and {@code AssessmentFolder} start threads or access the assessment's folder.
+ * change a result. Only {@code Assessor.assess} and {@code AssessmentFolder} start threads or access the assessment's folder.
  */
 package dsqlsim.assess;

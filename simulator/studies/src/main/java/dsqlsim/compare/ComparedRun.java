@@ -11,16 +11,13 @@ import dsqlsim.report.RunAccount.RunEffect;
 import dsqlsim.report.RunAccount.WorkloadEffect;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.ScenarioSource;
-import dsqlsim.report.WorstCase;
 import dsqlsim.run.conclude.Reproduction;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.ScenarioInputs;
 import dsqlsim.sensitivity.CauseReplay;
 import dsqlsim.text.Durations;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -145,16 +142,9 @@ final class ComparedRun {
                 + (task.strike().region() == null ? "" : ":" + task.strike().region());
     }
 
-    /** Returns the run that gave an architecture's RTO. */
-    static DesignRun longest(WorstCase summary, List<DesignRun> shown) {
-        return shown.stream()
-                .reduce((one, later) -> isWorse(later, one, summary) ? later : one)
-                .orElseThrow();
-    }
-
     /** Returns the account of a row's run. Only an exact run has exact steady periods. */
-    static RunAccount ofRow(WorstCase summary, DesignRun worst, List<DesignRun> replications) {
-        RunAccount own = worst.account().costing(summary.costMonth());
+    static RunAccount ofRow(Double costMonth, DesignRun worst, List<DesignRun> replications) {
+        RunAccount own = worst.account().costing(costMonth);
         DesignRun first = replications.stream()
                 .filter(each ->
                         each.task().strike().failsSameRegion(worst.task().strike()))
@@ -175,22 +165,5 @@ final class ComparedRun {
                 own.workloads(),
                 first.account().states(),
                 notes);
-    }
-
-    /** Of two runs that both give the summary's RTO, an exact one is preferred. */
-    private static boolean isWorse(DesignRun run, DesignRun other, WorstCase summary) {
-        int order = Comparator.comparing((DesignRun each) -> givesRto(each, summary))
-                .thenComparing(each -> Objects.equals(each.task().strike().region(), summary.struck()))
-                .thenComparing(each -> !each.sample().passes())
-                .thenComparing(each -> each.task().request().isFullSize())
-                .compare(run, other);
-        return order > 0
-                || (order == 0
-                        && run.account().rank().isWorseThan(other.account().rank()));
-    }
-
-    private static boolean givesRto(DesignRun run, WorstCase summary) {
-        WorstCase own = run.figures().headline(true);
-        return own.recovered().equals(summary.recovered()) && Objects.equals(own.rto(), summary.rto());
     }
 }

@@ -98,7 +98,7 @@ final class ComparisonSchedule {
 
     private Comparison composed() {
         List<DesignRun> all = new ArrayList<>();
-        List<StrikeVerdict> verdicts = new ArrayList<>();
+        List<StrikeCase> verdicts = new ArrayList<>();
         for (ArchitectureRow row : rows) {
             all.addAll(row.runs);
             verdicts.addAll(row.judged());
@@ -127,7 +127,7 @@ final class ComparisonSchedule {
         List<DesignRun> runs;
 
         /** Null until they are final. */
-        private List<StrikeVerdict> verdicts;
+        private List<StrikeCase> verdicts;
 
         private boolean reported;
 
@@ -138,12 +138,12 @@ final class ComparisonSchedule {
             this.planner = planner;
         }
 
-        synchronized List<StrikeVerdict> judged() {
+        synchronized List<StrikeCase> judged() {
             if (verdicts == null) {
                 runs = completed(replicated());
                 List<DesignRun> judged = rules.byShare ? planner.judged(runs) : List.of();
                 verdicts = RunScheduler.each(scheduler.nested(), judged.size(), i -> {
-                    StrikeVerdict verdict = StrikeVerdict.of(
+                    StrikeCase verdict = StrikeCase.of(
                             judged.get(i).task(),
                             runs,
                             rules.depth != Depth.FULL,

@@ -1,19 +1,26 @@
 package dsqlsim.compare;
 
+import dsqlsim.evidence.CaseRun;
+import dsqlsim.evidence.CaseRunner;
 import dsqlsim.evidence.FailureOutcome;
-import dsqlsim.evidence.FailureRun;
 import dsqlsim.evidence.RunRequest;
+import dsqlsim.evidence.ShareTest.CauseKind;
 import dsqlsim.evidence.ShareTest.RunSample;
 import dsqlsim.refit.Port;
 import dsqlsim.report.ExpectationResult;
+import dsqlsim.report.FailureHarm;
+import dsqlsim.report.ObservedOutages;
 import dsqlsim.report.RunAccount;
 import dsqlsim.report.RunAccount.RunEffect;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.Verdict;
+import dsqlsim.report.VerdictRules;
 import dsqlsim.run.Repetition;
 import dsqlsim.run.conclude.Trial;
 import dsqlsim.run.estimate.ShortRun;
 import dsqlsim.run.play.Experiment;
 import dsqlsim.run.play.Options;
+import dsqlsim.run.scale.RunFidelity;
 import dsqlsim.scenario.Scenario;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +29,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 
 /**
- * One run of a comparison. If the simulation failed, only {@code task} and {@code failure} are set.
+ * One run of a comparison. If the simulation failed, only {@code task}, {@code sample} and {@code failure} are set.
  *
  * @param scalars the run's metrics, with availability by time taken over the planned duration
  * @param shortened true if the run ended early, or ran at a reduced load or on a scale model
@@ -35,16 +42,20 @@ record DesignRun(
         Task task,
         Repetition.Kept kept,
         Map<String, Double> scalars,
-        CaseFigures figures,
+        StrikeDetail detail,
+        FailureHarm harm,
         boolean shortened,
         String loadBeforeFault,
         RunSample sample,
         RunAccount account,
         Supplier<RunEffect> testedEffect,
         List<ExpectationResult> expectations,
-        Throwable failure) {
-
+        Throwable failure)
+        implements CaseRun {
     static final String AVAILABILITY_TIME = "availability-time";
+
+    private static final RunSample FAILED =
+            new RunSample(Verdict.UNKNOWN, 0, CauseKind.OTHER, true, false, "a run failed");
 
     /** The first replications keep their results for a replay. A later one is simulated again, which bounds the memory. */
     private static final int KEPT_RESULTS = 20;
@@ -71,7 +82,7 @@ record DesignRun(
         } catch (OutOfMemoryError | CancellationException e) {
             throw e;
         } catch (RuntimeException | Error e) {
-            return new DesignRun(task, null, null, null, false, null, null, null, null, List.of(), e);
+            return new DesignRun(task, null, null, null, null, false, null, FAILED, null, null, List.of(), e);
         }
     }
 
@@ -79,24 +90,25 @@ record DesignRun(
         Task task = ShiftedTask.of(planned);
         Scenario scenario = task.strike().scenario();
         RunRequest request = task.replication() == 0 ? task.request.withDatabaseFigure() : task.request;
-        FailureOutcome outcome = new FailureRun(scenario, seed, options, request).simulate();
+        FailureOutcome outcome = CaseRunner.simulate(scenario, seed, options, request);
         ShortRun run = outcome.first();
         Trial trial = run.trial();
         RunResult result = task.strike().in(trial.result());
         Map<String, Double> scalars = run.shortened() ? overPlannedDuration(run, scenario) : trial.scalars();
         boolean affected = scenario.faults().isEmpty()
                 || trial.idle().size() < scenario.faults().size();
-        CaseFigures figures = CaseFigures.of(result, outcome, affected, scalars.get(AVAILABILITY_TIME));
+        StrikeDetail detail = StrikeDetail.of(result, outcome, affected);
         return new DesignRun(
                 planned,
                 Repetition.Kept.of(task.replication(), trial),
                 scalars,
-                figures,
+                detail,
+                detail.harmOf(ObservedOutages.of(detail.faults())),
                 run.shortened() || !request.isFullSize(),
                 run.loadBeforeFault(),
                 outcome.sample(),
                 ComparedRun.account(task, outcome),
-                new TestedEffect(task, outcome, () -> new FailureRun(scenario, seed, options, request).simulate()),
+                new TestedEffect(task, outcome, () -> CaseRunner.simulate(scenario, seed, options, request)),
                 result.expectations(),
                 null);
     }
@@ -141,7 +153,8 @@ record DesignRun(
                 task,
                 null,
                 scalars,
-                figures,
+                detail,
+                harm,
                 shortened,
                 loadBeforeFault,
                 sample,
@@ -149,6 +162,16 @@ record DesignRun(
                 testedEffect,
                 expectations,
                 failure);
+    }
+
+    @Override
+    public RunFidelity fidelity() {
+        return task.request.fidelity();
+    }
+
+    @Override
+    public Verdict rpoVerdict() {
+        return VerdictRules.worst(detail.faults(), VerdictRules::rpoVerdict);
     }
 
     boolean failed() {

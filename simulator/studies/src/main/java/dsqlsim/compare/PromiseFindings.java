@@ -2,10 +2,13 @@ package dsqlsim.compare;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Guarantees;
+import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.report.Comparison.PromiseResult;
 import dsqlsim.report.Comparison.PromiseVerdict;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.report.FailureHarm;
+import dsqlsim.report.FailureHarm.OutageEnd;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.RpoExposure;
 import dsqlsim.report.SafetyResult;
@@ -60,68 +63,69 @@ final class PromiseFindings {
 
     /** Judges each bound by the summary's own rules, applied to the faults of its type. */
     private void bounds(List<DesignRun> runs, String label) {
-        Map<String, WorstCase> byDisruption = new LinkedHashMap<>();
+        Map<String, FailureHarm> byDisruption = new LinkedHashMap<>();
         for (DesignRun run : runs) {
             Map<String, List<FaultResult>> faults = new LinkedHashMap<>();
-            run.figures().faults().stream()
+            run.detail().faults().stream()
                     .filter(each -> each.noEffect() == null)
                     .forEach(each -> faults.computeIfAbsent(each.disruption(), absent -> new ArrayList<>())
                             .add(each));
             faults.forEach((disruption, those) ->
-                    byDisruption.merge(disruption, run.figures().only(those).headline(true), WorstCase::orWorse));
+                    byDisruption.merge(disruption, run.detail().harmOf(those), FailureHarm::max));
         }
         byDisruption.forEach((disruption, worst) -> {
             bound("rpo", disruption, loss(worst) + label, limit -> rpoVerdict(worst, limit));
-            if (!worst.recovered() || worst.rto() != null) {
+            if (worst.end() != OutageEnd.UNKNOWN) {
                 bound("rto", disruption, outage(worst) + label, limit -> rtoVerdict(worst, limit));
             }
         });
     }
 
-    private static String loss(WorstCase worst) {
-        if (worst.lost() > 0) {
-            return Phrases.counted(worst.lost(), "commit", "commits") + " lost, " + Figures.duration(worst.rpo());
-        } else if (worst.allUnavailable()) {
+    private static String loss(FailureHarm worst) {
+        if (worst.commits().lost() > 0) {
+            return Phrases.counted(worst.commits().lost(), "commit", "commits") + " lost, "
+                    + Figures.duration(worst.lostSeconds());
+        } else if (worst.commits().allUnavailable()) {
             return "all data unavailable";
-        } else if (worst.unavailable() > 0) {
-            return Phrases.counted(worst.unavailable(), "commit", "commits") + " unavailable";
-        } else if (worst.overwritten() > 0) {
-            return Phrases.counted(worst.overwritten(), "write", "writes") + " overwritten";
+        } else if (worst.commits().unavailable() > 0) {
+            return Phrases.counted(worst.commits().unavailable(), "commit", "commits") + " unavailable";
+        } else if (worst.commits().overwritten() > 0) {
+            return Phrases.counted(worst.commits().overwritten(), "write", "writes") + " overwritten";
         }
-        RpoExposure exposure = worst.findingsOrNone().exposure();
-        return worst.leavesDamage()
+        RpoExposure exposure = worst.exposure();
+        return worst.commits().damaged()
                 ? "data not restored"
                 : "no acknowledged commit lost" + (exposure == null ? "" : "; " + exposure.label());
     }
 
     /** A bound holds only if the data was safe. Loss within a bound, such as a backup interval, is loss that nothing guards against. */
-    private static PromiseVerdict rpoVerdict(WorstCase worst, double limit) {
-        if (worst.lost() > 0 && (limit == 0 || worst.rpo() > limit)) {
+    private static PromiseVerdict rpoVerdict(FailureHarm worst, double limit) {
+        if (worst.commits().lost() > 0 && (limit == 0 || worst.lostSeconds() > limit)) {
             return PromiseVerdict.VIOLATED;
         }
-        RpoExposure exposure = worst.findingsOrNone().exposure();
+        RpoExposure exposure = worst.exposure();
         double atRisk = exposure == null ? 0 : exposure.seconds();
-        if (worst.allUnavailable() || worst.unavailable() > 0 || atRisk > limit) {
+        if (worst.commits().allUnavailable() || worst.commits().unavailable() > 0 || atRisk > limit) {
             return PromiseVerdict.UNKNOWN;
         }
-        return worst.lost() + worst.overwritten() > 0 || worst.leavesDamage() || atRisk > 0
+        return worst.commits().destroyed() > 0 || worst.commits().damaged() || atRisk > 0
                 ? PromiseVerdict.NOT_PROMISED
                 : PromiseVerdict.HOLDS;
     }
 
-    private static String outage(WorstCase worst) {
-        if (worst.recovered()) {
+    private static String outage(FailureHarm worst) {
+        if (worst.end() == OutageEnd.MEASURED) {
             return "RTO " + Figures.duration(worst.rto());
         }
         return worst.service().after() == null ? "not recovered" : "still degraded";
     }
 
-    private static PromiseVerdict rtoVerdict(WorstCase worst, double limit) {
-        Extent downtime = worst.findingsOrNone().downtime();
+    private static PromiseVerdict rtoVerdict(FailureHarm worst, double limit) {
+        Extent downtime = worst.downtime();
         if (downtime.is(ExtentKind.UNTIL_REPAIR) || downtime.seconds() > limit) {
             return PromiseVerdict.VIOLATED;
         }
-        return worst.recovered() ? PromiseVerdict.HOLDS : PromiseVerdict.UNKNOWN;
+        return worst.end() == OutageEnd.MEASURED ? PromiseVerdict.HOLDS : PromiseVerdict.UNKNOWN;
     }
 
     private void bound(String metric, String disruption, String text, Function<Double, PromiseVerdict> test) {
@@ -182,7 +186,7 @@ final class PromiseFindings {
         boolean missing = worst.lost() + worst.unavailable() + worst.overwritten() > 0 || worst.allUnavailable();
         if (check.check().equals("durability") && missing && verdict != PromiseVerdict.VIOLATED) {
             // The check sees neither the runs that a verdict adds, nor a restore after the scenario's end.
-            observed = loss(worst);
+            observed = loss(CaseEvidence.extremes(design.shown()));
             noViolation = false;
             boolean restored = worst.detail().restoredFromBackup()
                     || design.faults().stream().anyMatch(each -> each.mistake() != null);

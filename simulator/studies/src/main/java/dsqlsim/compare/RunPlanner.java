@@ -4,7 +4,6 @@ import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.compare.DesignRun.Task;
 import dsqlsim.evidence.RunRequest;
 import dsqlsim.refit.Port;
-import dsqlsim.report.WorstCase;
 import dsqlsim.run.estimate.ShortRun;
 import dsqlsim.run.scale.ScaleModel;
 import dsqlsim.scenario.Scenario;
@@ -62,8 +61,8 @@ final class RunPlanner {
         if (depth != Depth.WORST_IN_FULL || runs.isEmpty() || runs.stream().anyMatch(DesignRun::failed)) {
             return List.of();
         }
-        WorstCase worst = Composition.worst(runs);
-        String region = worst.struck() == null ? strikes.get(0).region() : worst.struck();
+        String struck = WorstRow.struck(runs);
+        String region = struck == null ? strikes.get(0).region() : struck;
         return runs.stream()
                 .filter(each ->
                         each.shortened() && Objects.equals(each.task().strike().region(), region))
@@ -82,7 +81,7 @@ final class RunPlanner {
         }
         return runs.stream()
                 .filter(each -> each.task().replication() == 0
-                        && each.figures().base().affected()
+                        && each.detail().affected()
                         && each.sample().verdict() != null)
                 .toList();
     }
@@ -119,8 +118,8 @@ final class RunPlanner {
     private boolean isFinal(DesignRun run) {
         return !run.failed()
                 && !fit.architecture().span().several()
-                && !run.figures().extended()
-                && run.figures().headline(true).allUnavailable()
+                && !run.detail().extended()
+                && run.harm().commits().allUnavailable()
                 && run.task().strike().scenario().faults().stream().allMatch(each -> each.lasts());
     }
 }

@@ -6,11 +6,12 @@ import dsqlsim.invariant.Invariant;
 import dsqlsim.report.DuplicateCommits;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.report.FailureHarm;
 import dsqlsim.report.FaultEvidence.EvidenceGap;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryPoint;
-import dsqlsim.report.RpoExposure;
+import dsqlsim.report.ObservedOutages;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.RunRole;
@@ -106,7 +107,10 @@ public record FailureOutcome(
                 used = Math.max(
                         used,
                         ShareTest.used(
-                                unbounded ? Double.POSITIVE_INFINITY : dataAtRiskSeconds(fault), objective.rpo()));
+                                unbounded
+                                        ? Double.POSITIVE_INFINITY
+                                        : FailureHarm.of(fault).secondsAtRisk(),
+                                objective.rpo()));
                 CauseKind own = fault.findings().failingLoad() != null
                         ? CauseKind.QUEUE
                         : kind(LongestOutage.of(result, fault));
@@ -169,11 +173,9 @@ public record FailureOutcome(
         return fault.rtoUnknown() == null ? fault.findings().whyUnverified() : fault.rtoUnknown();
     }
 
-    /** Returns the span of the commits that a fault lost or could have lost. */
-    public static double dataAtRiskSeconds(FaultResult fault) {
-        double lost = fault.rpo().seconds() == null ? 0 : fault.rpo().seconds();
-        RpoExposure exposure = fault.findings().exposure();
-        return exposure == null ? lost : Math.max(lost, exposure.seconds());
+    /** Returns the harm of all faults to a system in service. */
+    public FailureHarm harm() {
+        return FailureHarm.of(ObservedOutages.of(faultsInService()));
     }
 
     /** Returns the downtime after a moment of the run; infinite if it had not ended. An earlier start does not count. */

@@ -200,7 +200,8 @@ public final class FailureRun {
 
     private FailureOutcome outcomeAfter(long limit, Shortening shortening) {
         Try first = tries.first(limit, shortening);
-        if (scenario.faults().isEmpty()) {
+        // An operation that responds to no fault is measured as one, and is followed in the same way.
+        if (scenario.faults().isEmpty() && (!judges() || first.result().faults().isEmpty())) {
             return outcome(first, first);
         }
         if (!ScenarioTimers.canExtend(scenario)) {

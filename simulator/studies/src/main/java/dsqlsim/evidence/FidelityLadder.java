@@ -78,17 +78,8 @@ public record FidelityLadder(LadderPurpose purpose, RunRequest first, double req
         }
     }
 
-    /** Makes runs until the question is answered. */
-    public <T> ShareVerdict<T> run(Tasks tasks, Function<RunRequest, T> execute, Function<T, RunSample> sampleOf) {
-        return run(tasks, execute, sampleOf, UnaryOperator.identity());
-    }
-
-    /**
-     * Does the same for a command that reuses its earlier runs.
-     *
-     * @param raise raises a request to the form of an earlier run with its seed. {@code execute} must keep the form that it is given.
-     */
-    public <T> ShareVerdict<T> run(
+    /** Makes runs until the question is answered. {@link CaseRunner#test} describes the arguments. */
+    <T> ShareVerdict<T> run(
             Tasks tasks,
             Function<RunRequest, T> execute,
             Function<T, RunSample> sampleOf,

@@ -233,8 +233,11 @@ final class RunExtension {
             boolean undecided = tried.endNanos() < objectiveEnd - SECOND;
             long grown = Math.min(MAX_NANOS, lastChange + GROWTH * Math.max(limit - lastChange, CONFIRMATION_NANOS));
             double affordable = affordableNanos(run, early ? JUDGING_TRANSACTIONS : MEASURING_TRANSACTIONS);
-            long recovered =
-                    !watching && run.down() && scenario.around().monitors().isEmpty() ? MAX_NANOS : grown;
+            // Only a run with a fault ends when it has recovered.
+            boolean endsEarly = !watching
+                    && !scenario.faults().isEmpty()
+                    && scenario.around().monitors().isEmpty();
+            long recovered = endsEarly && run.down() ? MAX_NANOS : grown;
             boolean reachedLimit = tried.endNanos() >= limit - SECOND && limit < MAX_NANOS;
             long restoreLimit = watching ? 0 : restoreLimitNanos(tried);
             if (restoreLimit > limit) {

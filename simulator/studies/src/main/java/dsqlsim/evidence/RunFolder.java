@@ -7,7 +7,6 @@ import dsqlsim.files.JsonFormat;
 import dsqlsim.files.OutputFormat;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -47,7 +46,7 @@ public record RunFolder(Path path, String planFile, String runsFolder) {
         return Files.exists(path.resolve(planFile));
     }
 
-    /** Returns the content of a JSON file in the folder; empty if it is missing or damaged. A damaged run is then repeated. */
+    /** Returns the content of a JSON file in the folder; empty if it is missing or damaged.  */
     public <T> Optional<T> read(String file, Class<T> type) throws IOException {
         try {
             return Files.exists(path.resolve(file))
@@ -116,26 +115,10 @@ public record RunFolder(Path path, String planFile, String runsFolder) {
         AtomicFile.write(path.resolve(file), content);
     }
 
-    /** Returns a stored run, or makes and stores it. */
-    public <T> T stored(String name, Class<T> type, Supplier<T> run) {
-        String file = runsFolder + "/" + name;
-        try {
-            Optional<T> kept = read(file, type);
-            if (kept.isPresent()) {
-                return kept.get();
-            }
-            T made = run.get();
-            write(file, JSON.writeValueAsBytes(made));
-            return made;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Returns the number of run files whose names match a regular expression. */
-    public long countRuns(String pattern) throws IOException {
+    /** Returns the number of runs that a {@link CaseStore} has written. */
+    public long countRuns() throws IOException {
         try (Stream<Path> files = Files.list(path.resolve(runsFolder))) {
-            return files.filter(each -> each.getFileName().toString().matches(pattern))
+            return files.filter(each -> each.getFileName().toString().matches("[0-9a-f]{32}[.]json"))
                     .count();
         }
     }

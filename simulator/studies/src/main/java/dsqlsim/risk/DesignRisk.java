@@ -1,11 +1,11 @@
 package dsqlsim.risk;
 
+import dsqlsim.evidence.CaseRunner;
 import dsqlsim.parallel.Parallel;
 import dsqlsim.random.Randomness;
 import dsqlsim.risk.EpisodeKind.EpisodeFigures;
 import dsqlsim.risk.EpisodeOutcome.AwayTime;
 import dsqlsim.risk.EpisodeOutcome.LastingOutage;
-import dsqlsim.risk.EpisodeRuns.EpisodeRun;
 import dsqlsim.risk.Episodes.Hazard;
 import dsqlsim.risk.StratifiedSums.Stratum;
 import dsqlsim.significance.Significance;
@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.DoubleConsumer;
+import java.util.function.Function;
 import org.apache.commons.math3.util.FastMath;
 
 /**
@@ -79,7 +80,11 @@ public final class DesignRisk {
 
     private final List<Hazard> hazards;
     private final LengthLaw[] lengths;
-    private final EpisodeRuns system;
+    /** The test of a saving asks for many runs again. */
+    private final CaseRunner<EpisodeRun, EpisodeOutcome> runner;
+
+    private final FailingSystem system;
+    private final Function<EpisodeRun, LastingOutage> causeTest;
     private final long seed;
     private final Effort effort;
     /** The samples of annual downtime with which every changed system is compared. */
@@ -103,7 +108,9 @@ public final class DesignRisk {
         this.lengths = hazards.stream()
                 .map(each -> laws.computeIfAbsent(each.lasts().toString(), text -> LengthLaw.of(each.lasts())))
                 .toArray(LengthLaw[]::new);
-        this.system = new EpisodeRuns(system);
+        this.runner = new CaseRunner<>(run -> run.on(system));
+        this.system = (episode, seconds, key) -> runner.run(new EpisodeRun(episode, seconds, key, false));
+        this.causeTest = system::testCause;
         this.seed = Randomness.key(seed, "risk");
         this.effort = effort;
         this.usual = new Episodes(hazards, lengths, 1);
@@ -204,8 +211,7 @@ public final class DesignRisk {
     /** Repeats a run with the longest stretches if an outage lasted to the end of a shorter one, unless the first long run showed the same. */
     private Observed observed(PlannedRun task, boolean pilot) {
         Episode held = task.episode.held(settled);
-        EpisodeOutcome outcome =
-                pilot ? system.sufferAtFullLoad(held, watched, task.key) : system.suffer(held, watched, task.key);
+        EpisodeOutcome outcome = runner.run(new EpisodeRun(held, watched, task.key, pilot));
         boolean usual = task.episode.failures().stream().allMatch(each -> lasting.contains(each.hazard()));
         boolean followed = task.kind.single() && !outcome.interrupted().isEmpty();
         if (settled < effort.settledSeconds && !usual && !followed && outcome.goesOnIn(task.episode)) {
@@ -230,6 +236,9 @@ public final class DesignRisk {
         for (Observed each : seen) {
             if (each.unrepaired() != null && lastAfterRepair(List.of(each)) > PATIENCE_SECONDS) {
                 return effort.settledSeconds; // A recovery outlasts the repair once it has been ordered.
+            }
+            if (each.outcome().diverges()) {
+                return effort.settledSeconds; // Conflicts grow faster than a partition, so they must be measured.
             }
             double end = each.outcome().run().length() - CLOSE_SECONDS;
             for (AwayTime away : each.outcome().away()) {
@@ -307,11 +316,19 @@ public final class DesignRisk {
                 usual,
                 settled,
                 effort.settledSeconds,
-                system::tested,
+                this::testedCause,
                 (episode, key) -> observed(
                         new PlannedRun(
                                 kindOf(episode.failures().get(0).hazard(), episode.length() > settled), episode, key),
                         false));
+    }
+
+    /** Returns the lasting outage of a run, after replays have tested its cause. */
+    private LastingOutage testedCause(EpisodeOutcome outcome) {
+        return runner.inputsOf(outcome)
+                .filter(_ -> outcome.lasting().replayable())
+                .map(causeTest)
+                .orElse(outcome.lasting());
     }
 
     /** A year with {@code factor} times as many failures, and how likely times away are that are longer than these, in seconds. */

@@ -128,9 +128,9 @@ final class EpisodeKind {
                 List<Episode> all = single() ? List.of(each.episode()) : each.like(drawn);
                 for (Episode like : all) {
                     figures.add(1.0 / all.size(), each.outcome().in(like));
+                    figures.lose(1.0 / all.size(), each.outcome().destroyedIn(like.length()));
                     failed[i] += like.length() / all.size();
                 }
-                figures.lose(1, each.outcome().lost());
             }
             samples.add(figures.values);
             worst.values[EpisodeFigures.LOST] = Math.max(worst.values[EpisodeFigures.LOST], (double) each.mostLost());
@@ -195,7 +195,7 @@ final class EpisodeKind {
         for (int k = 0; k < lengths.length; k++) {
             if (yearly[k] > 0) {
                 figures.add(yearly[k] / weight, observed.awayIfLasting(lengths[k]));
-                figures.lose(yearly[k] / weight, observed.ifLasting(lengths[k]).lost());
+                figures.lose(yearly[k] / weight, observed.ifLasting(lengths[k]).destroyedIn(lengths[k]));
             }
         }
     }

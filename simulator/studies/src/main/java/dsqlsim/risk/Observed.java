@@ -105,8 +105,9 @@ record Observed(Episode episode, EpisodeOutcome outcome, EpisodeOutcome unrepair
     /** Returns the RPO if a single failure lasts this many seconds. Overwritten updates that span most of a failure grow with it. */
     double rpoIfLasting(double seconds) {
         EpisodeOutcome run = ifLasting(seconds);
-        boolean spansFailure = run.overwrites() && run.rpo() >= run.run().length() / 2;
-        return run.rpo() + (spansFailure ? Math.max(0, seconds - run.run().length()) : 0);
+
+        return run.rpo()
+                + (run.overwritesThroughout() ? Math.max(0, seconds - run.run().length()) : 0);
     }
 
     /** Returns the downtime if a single failure lasts this many seconds. It ends with the repair or the recovery, whichever is first. */

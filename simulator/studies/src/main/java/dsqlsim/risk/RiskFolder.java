@@ -1,20 +1,13 @@
 package dsqlsim.risk;
 
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
 import dsqlsim.evidence.RunFolder;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.ResultJson.UnreadableResultException;
 import dsqlsim.report.RiskResult;
-import dsqlsim.risk.DesignRisk.FailingSystem;
-import dsqlsim.risk.EpisodeOutcome.LastingOutage;
-import dsqlsim.risk.EpisodeRuns.EpisodeRun;
-import dsqlsim.risk.JudgedFailure.FailureJudge;
 import dsqlsim.run.ModelOrigin;
 import dsqlsim.vocabulary.Warning;
 import dsqlsim.vocabulary.WarningKind;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -143,56 +136,10 @@ public final class RiskFolder {
 
     /** Returns the number of stored runs. */
     public long storedRuns() throws IOException {
-        return folder.countRuns(".*[.]json");
+        return folder.countRuns();
     }
 
-    /** Returns a system that reads finished runs from the folder and stores new ones. {@code name} must identify the system. */
-    FailingSystem storing(String name, FailingSystem system) {
-        return new FailingSystem() {
-            @Override
-            public EpisodeOutcome suffer(Episode episode, double watched, long key) {
-                return folder.stored(
-                        file(name, episode, watched, key),
-                        EpisodeOutcome.class,
-                        () -> system.suffer(episode, watched, key));
-            }
-
-            @Override
-            public EpisodeOutcome sufferAtFullLoad(Episode episode, double watched, long key) {
-                return folder.stored(
-                        file(name + " at full load", episode, watched, key),
-                        EpisodeOutcome.class,
-                        () -> system.sufferAtFullLoad(episode, watched, key));
-            }
-
-            @Override
-            public LastingOutage testCause(EpisodeRun run) {
-                return folder.stored(
-                        file(name + " cause " + run.atFullLoad(), run.episode(), run.watched(), run.key()),
-                        LastingOutage.class,
-                        () -> system.testCause(run));
-            }
-        };
-    }
-
-    /** Does the same for the runs behind a verdict. */
-    FailureJudge storingVerdicts(String name, FailureJudge system) {
-        return (hazard, key, request) -> folder.stored(
-                file(name + " verdict " + request.key(), Episode.of(hazard, 1), 0, key),
-                JudgedFailure.class,
-                () -> system.judge(hazard, key, request));
-    }
-
-    /** Uses the bits of each time, because JDKs print doubles differently. */
-    private static String file(String name, Episode episode, double watched, long key) {
-        Hasher hasher = Hashing.sha256()
-                .newHasher()
-                .putString(name, StandardCharsets.UTF_8)
-                .putDouble(watched)
-                .putLong(key);
-        episode.failures()
-                .forEach(each ->
-                        hasher.putInt(each.hazard()).putDouble(each.from()).putDouble(each.to()));
-        return hasher.hash().toString().substring(0, 32) + ".json";
+    RunFolder runs() {
+        return folder;
     }
 }

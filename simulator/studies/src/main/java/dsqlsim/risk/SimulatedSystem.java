@@ -1,6 +1,7 @@
 package dsqlsim.risk;
 
 import dsqlsim.architecture.Architecture;
+import dsqlsim.evidence.CaseRunner;
 import dsqlsim.evidence.FailureOutcome;
 import dsqlsim.evidence.FailureRun;
 import dsqlsim.evidence.RunRequest;
@@ -11,14 +12,15 @@ import dsqlsim.measure.downtime.UsersAway;
 import dsqlsim.random.Randomness;
 import dsqlsim.refit.OperatorPolicy;
 import dsqlsim.refit.Port;
+import dsqlsim.report.FailureHarm;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Outages;
+import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult;
 import dsqlsim.risk.DesignRisk.FailingSystem;
 import dsqlsim.risk.Episode.Failure;
 import dsqlsim.risk.EpisodeOutcome.AwayTime;
 import dsqlsim.risk.EpisodeOutcome.LastingOutage;
-import dsqlsim.risk.EpisodeRuns.EpisodeRun;
 import dsqlsim.risk.JudgedFailure.FailureJudge;
 import dsqlsim.run.conclude.Trial;
 import dsqlsim.run.drive.ScenarioTimers;
@@ -181,13 +183,13 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
         double begin = begin(run.key());
         boolean repaired = Double.isFinite(run.episode().length());
         Options options = repaired ? OPTIONS : Options.STANDARD.withoutChecks();
-        FailureOutcome made = new FailureRun(struck(run), run.key() & Long.MAX_VALUE, options, request).simulate();
+        FailureOutcome made = CaseRunner.simulate(struck(run), run.key() & Long.MAX_VALUE, options, request);
         double moved = repaired ? 0 : usersMovedSeconds(made);
         if (moved > 0 && canLastUntil(run.episode(), moved - begin)) {
             Scenario longer = struck(run).lasting((long) ((moved + WATCHED_SECONDS) * NANOS));
             RunRequest waiting = request.throughLongWait();
             request = request.isFullSize() ? waiting.atFullSize() : waiting;
-            made = new FailureRun(longer, run.key() & Long.MAX_VALUE, options, request).simulate();
+            made = CaseRunner.simulate(longer, run.key() & Long.MAX_VALUE, options, request);
         }
         double end = repaired ? plannedSeconds(run) : made.result().run().simulated();
         Episode episode = repaired ? run.episode() : run.episode().until(end - begin);
@@ -238,7 +240,8 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
         double begin = begin(key);
         Scenario struck = struck(Episode.of(hazard, Double.POSITIVE_INFINITY), begin, begin + WATCHED_SECONDS);
         Options options = FailureRun.checkedIfUnsafe(struck);
-        return JudgedFailure.of(new FailureRun(struck, key & Long.MAX_VALUE, options, atDepth(request)).simulate());
+        return JudgedFailure.of(
+                CaseRunner.simulate(struck, key & Long.MAX_VALUE, options, atDepth(request)), request.fidelity());
     }
 
     private Scenario struck(Episode episode, double begin, double end) {
@@ -265,10 +268,7 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
             away.add(untilRepair(new AwayTime(Math.max(0, each.from() - begin), to - begin, each.unserved()), episode));
             served -= Math.max(0, Math.min(to, planned) - each.from());
         }
-        double rpo = outcome.faultsInService().stream()
-                .mapToDouble(FailureOutcome::dataAtRiskSeconds)
-                .max()
-                .orElse(0);
+        FailureHarm harm = outcome.harm();
         List<Integer> interrupted = interrupted(episode, begin, run, away);
         return new EpisodeOutcome(
                 episode,
@@ -276,7 +276,9 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
                 outcome.expectedLostCommits(),
                 Math.round(run.commitsPerSecond() * served),
                 parts(result),
-                rpo,
+                harm.secondsAtRisk(),
+                harm.commits().overwritten(),
+                harm.exposure() != null && harm.exposure().cause().equals(RpoExposure.WRITE_CONFLICTS),
                 result.overwritten() > 0,
                 interrupted,
                 interrupted.isEmpty() ? lasting(episode, away, result) : null,

@@ -1,5 +1,6 @@
 package dsqlsim.sensitivity;
 
+import dsqlsim.evidence.CaseRunner;
 import dsqlsim.parallel.RunScheduler;
 import dsqlsim.parallel.Tasks;
 import dsqlsim.report.FaultResult.RecoveryRange;
@@ -114,13 +115,19 @@ public final class RangeStudy {
      */
     public static RecoveryRange of(
             Scenario scenario, MeasuredOutage typical, List<Double> seeds, Rerun rerun, Tasks tasks) {
-        return new RangeStudy(scenario, typical, seeds, new SharedReruns(rerun), tasks)
+        return new RangeStudy(scenario, typical, seeds, once(rerun), tasks)
                 .range(BRIEF_SEEDS, BRIEF_END_SEEDS, BRIEF_SUSPECTS);
     }
 
-    /** Does the same with more seeds, and names more parameters. */
+    private static Rerun once(Rerun rerun) {
+        CaseRunner<RangeRun, MeasuredOutage> runs =
+                new CaseRunner<>(each -> rerun.run(each.variation(), each.replication()));
+        return (variation, replication) -> runs.run(new RangeRun(variation, replication));
+    }
+
+    /** Returns the range with more seeds than {@link #of}, and names more parameters. */
     public static RecoveryRange thorough(Scenario scenario, MeasuredOutage typical, List<Double> seeds, Rerun rerun) {
-        return new RangeStudy(scenario, typical, seeds, new SharedReruns(rerun), Tasks.IN_TURN)
+        return new RangeStudy(scenario, typical, seeds, once(rerun), Tasks.IN_TURN)
                 .range(THOROUGH_SEEDS, THOROUGH_END_SEEDS, THOROUGH_SUSPECTS);
     }
 

@@ -1,7 +1,7 @@
 package dsqlsim.sensitivity;
 
 import dsqlsim.diagnosis.AssumedWaits;
-import dsqlsim.evidence.FailureRun;
+import dsqlsim.evidence.CaseRunner;
 import dsqlsim.evidence.RunRequest;
 import dsqlsim.parallel.Tasks;
 import dsqlsim.render.narrative.Story;
@@ -37,7 +37,7 @@ public final class RecoveryRanges {
     private final List<Verdict> realVerdicts;
 
     /** The faults of each run so far, which all recovery times share. */
-    private final Map<RunKey, List<FaultResult>> runs = new LinkedHashMap<>();
+    private final CaseRunner<RunKey, List<FaultResult>> runs = new CaseRunner<>(this::run);
 
     private record RunKey(Variation variation, int replication) {}
 
@@ -89,8 +89,8 @@ public final class RecoveryRanges {
         if (!AssumedWaits.passesRto(fault)) {
             return fault;
         }
-        RangeStudy.Rerun rerun = (variation, replication) ->
-                longest(runs.computeIfAbsent(new RunKey(variation, replication), this::run).stream()
+        RangeStudy.Rerun rerun =
+                (variation, replication) -> longest(runs.run(new RunKey(variation, replication)).stream()
                         .filter(each -> each.id().equals(fault.id()))
                         .toList());
         List<RecoveryTime> times = new ArrayList<>(fault.rto());
@@ -128,7 +128,7 @@ public final class RecoveryRanges {
 
     /** Returns the same recovery time in another run. */
     private MeasuredOutage outage(RunKey key, String faultId, RecoveryTime like) {
-        for (FaultResult fault : runs.computeIfAbsent(key, this::run)) {
+        for (FaultResult fault : runs.run(key)) {
             if (fault.id().equals(faultId) && Story.wasRejected(fault)) {
                 return MeasuredOutage.of(like); // Earlier maintenance took so long that this one did not start.
             } else if (fault.id().equals(faultId)) {
@@ -201,8 +201,9 @@ public final class RecoveryRanges {
     }
 
     static Trial followed(Scenario scenario, long seed, RunRequest request) {
-        FailureRun run = new FailureRun(scenario, seed, Options.STANDARD.withoutChecks(), request);
-        return run.simulate().last().trial();
+        return CaseRunner.simulate(scenario, seed, Options.STANDARD.withoutChecks(), request)
+                .last()
+                .trial();
     }
 
     /** Returns the longest outage after some faults. */

@@ -95,7 +95,9 @@ class FidelityLadderTest {
         }
 
         assertThat(String.join(", ", groups)).isEqualTo(steps);
-        assertThat(ladder(purpose).run(Tasks.IN_TURN, execute, each -> each).verdict())
+        assertThat(ladder(purpose)
+                        .run(Tasks.IN_TURN, execute, each -> each, each -> each)
+                        .verdict())
                 .isEqualTo(verdict);
     }
 
@@ -143,7 +145,7 @@ class FidelityLadderTest {
         assertThatThrownBy(() -> ladder.assertEvidence(runs.subList(0, 20))).hasMessageContaining("stray failures");
         assertThatThrownBy(() -> new FidelityLadder(
                                 LadderPurpose.VERDICT, ladder.first().unwatched(), 0.95, 1)
-                        .run(Tasks.IN_TURN, each -> sample("0"), each -> each))
+                        .run(Tasks.IN_TURN, each -> sample("0"), each -> each, each -> each))
                 .hasMessageContaining("no watch");
     }
 

@@ -14,7 +14,6 @@ import dsqlsim.risk.DesignRisk.Effort;
 import dsqlsim.risk.DesignRisk.FailingSystem;
 import dsqlsim.risk.EpisodeOutcome.AwayTime;
 import dsqlsim.risk.EpisodeOutcome.LastingOutage;
-import dsqlsim.risk.EpisodeRuns.EpisodeRun;
 import dsqlsim.risk.Episodes.Hazard;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
@@ -103,7 +102,8 @@ class EpisodeRunsTest {
                 made.add(new EpisodeRun(episode, watched, key, false));
                 List<AwayTime> away = List.of(new AwayTime(0, episode.length(), share(key)));
                 LastingOutage lasting = new LastingOutage(EpisodeOutcome.FAULT, "observed", replayable);
-                return new EpisodeOutcome(episode, away, 0, 1000, Map.of(), 0, false, List.of(), lasting, false, false);
+                return new EpisodeOutcome(
+                        episode, away, 0, 1000, Map.of(), 0, 0, false, false, List.of(), lasting, false, false);
             }
 
             @Override

@@ -14,7 +14,7 @@ import java.util.List;
  * Finds the changes after the end of a run that can miss a limit, although no judged fault lists them as a threat.
  *
  * @param faults the faults with their pending changes, and without verdicts
- * @param alone false for a run of a study. A study follows each fault until its objectives are known.
+ * @param alone false for a run of a study. A study follows each fault and operation until its objectives are known.
  */
 record UnfinishedOperations(FinishedRun run, List<FaultResult> faults, boolean alone) {
     private static final String LONGER = "raise 'duration'";

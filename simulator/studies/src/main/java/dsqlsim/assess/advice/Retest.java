@@ -10,6 +10,7 @@ import dsqlsim.assess.matrix.SystemTarget;
 import dsqlsim.assess.matrix.TargetTrial;
 import dsqlsim.assess.matrix.Trials;
 import dsqlsim.assess.remedy.SystemChange;
+import dsqlsim.evidence.CaseEvidence;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -34,7 +35,7 @@ public record Retest(Trials trials, SystemFile system) {
                         .toList();
                 List<FailureTarget> targets = same.isEmpty() ? row.targets() : same;
                 TargetTrial worst =
-                        TargetTrial.worst(trials.each(targets, each -> trials.candidate(system, row, each)));
+                        CaseEvidence.worst(trials.each(targets, each -> trials.candidate(system, row, each)));
                 // A loss that still grew when its run ended would look like an improvement. It can also end in an
                 // outage.
                 CellMeasurement measured = worst.measured();

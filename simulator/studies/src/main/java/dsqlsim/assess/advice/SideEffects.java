@@ -10,6 +10,7 @@ import dsqlsim.assess.matrix.SystemFile;
 import dsqlsim.assess.matrix.SystemTarget;
 import dsqlsim.assess.matrix.TargetTrial;
 import dsqlsim.assess.matrix.Trials;
+import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.fault.Disruption;
 import dsqlsim.report.AbortSample;
 import dsqlsim.report.AssessmentResult.TransactionType;
@@ -177,8 +178,7 @@ public record SideEffects(
                     .allMatch(each -> extent(each, ObjectivePart.RTO).is(ExtentKind.MEASURED));
             pairs.add(new RunPair(same, ended && after.measured().isCutShort() ? trials.followed(after) : after));
         }
-        pairs.sort(Comparator.comparing(
-                each -> each.after.measured(), CellMeasurement.byHarm().reversed()));
+        pairs.sort(Comparator.comparing(each -> each.after, CaseEvidence.BY_VERDICT.reversed()));
         return pairs;
     }
 

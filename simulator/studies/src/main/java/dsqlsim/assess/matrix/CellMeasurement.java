@@ -10,6 +10,7 @@ import dsqlsim.report.CostEstimate;
 import dsqlsim.report.EffectDetail;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.report.FailureHarm;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.RunDoubt;
 import dsqlsim.report.SettledState;
@@ -18,7 +19,6 @@ import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.conclude.MeasuredOutage;
 import dsqlsim.text.Figures;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -33,6 +33,7 @@ import java.util.Map;
  * @param duration the length of a full run that gives this verdict
  * @param normal null for a run with a failure
  * @param sample the part that a verdict over several runs counts
+ * @param harm the figures by which runs are ranked and merged
  */
 public record CellMeasurement(
         Verdict verdict,
@@ -43,9 +44,10 @@ public record CellMeasurement(
         double duration,
         NormalOperation normal,
         RunSample sample,
+        FailureHarm harm,
         boolean lacksPlace) {
 
-    /** Creates the measurement of a run. Only a whole target can lack the place of its application. */
+    /** Creates the measurement of a run in which no failure did harm. */
     public CellMeasurement(
             Verdict verdict,
             Verdict rtoVerdict,
@@ -55,7 +57,7 @@ public record CellMeasurement(
             double duration,
             NormalOperation normal,
             RunSample sample) {
-        this(verdict, rtoVerdict, rpoVerdict, effect, evidence, duration, normal, sample, false);
+        this(verdict, rtoVerdict, rpoVerdict, effect, evidence, duration, normal, sample, FailureHarm.NONE, false);
     }
 
     /** The harm of an outage or a loss without an end. It exceeds every finite one. */
@@ -231,7 +233,9 @@ public record CellMeasurement(
                 evidence.withSpan(effect.rpo(), rpo),
                 duration,
                 normal,
-                sample);
+                sample,
+                harm,
+                false);
     }
 
     /** Returns true if the database passed, and only the missing place of the application keeps the target from passing. */
@@ -251,6 +255,7 @@ public record CellMeasurement(
                 duration,
                 normal,
                 sample,
+                harm,
                 true);
     }
 
@@ -334,14 +339,5 @@ public record CellMeasurement(
 
     private double openHarm() {
         return UNBOUNDED * (effect.back() == null ? 4 : 0.1 + evidence.unserved());
-    }
-
-    /** Orders runs from harmless to harmful. */
-    public static Comparator<CellMeasurement> byHarm() {
-        return Comparator.comparingInt((CellMeasurement each) ->
-                        each.passes() ? 0 : each.isUnplaced() ? 1 : each.verdict == Verdict.UNKNOWN ? 2 : 3)
-                .thenComparing(each -> !each.passes(ObjectivePart.RPO))
-                .thenComparingDouble(each -> each.harm(ObjectivePart.RTO))
-                .thenComparingDouble(each -> each.harm(ObjectivePart.RPO));
     }
 }

@@ -1,6 +1,8 @@
 package dsqlsim.assess.matrix;
 
 import dsqlsim.assess.matrix.FailureTarget.RunStyle;
+import dsqlsim.evidence.CaseRunner;
+import dsqlsim.evidence.FailureCase;
 import dsqlsim.evidence.FailureOutcome;
 import dsqlsim.evidence.FailureRun;
 import dsqlsim.evidence.RunRequest;
@@ -15,7 +17,6 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.yaml.Document;
 import dsqlsim.yaml.YamlMap;
-import java.io.Serializable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param seed the seed of the run, which replaces that of the text
  * @param request the way in which it runs; the text always has the real load
  */
-public record CellRun(String text, long seed, RunStyle style, RunRequest request) implements Serializable {
+public record CellRun(String text, long seed, RunStyle style, RunRequest request)
+        implements FailureCase<CellMeasurement> {
     static final String KEEP_ALIVE = "application.keep-alive";
 
     /** A longer keep-alive is followed in steps, within the budget of a run. */
@@ -46,7 +48,18 @@ public record CellRun(String text, long seed, RunStyle style, RunRequest request
         this(text, seed, style, RunRequest.verdict(ScaleModel.NONE));
     }
 
+    @Override
+    public String key() {
+        return seed + " " + style + " " + request.key() + "\n" + text;
+    }
+
+    @Override
+    public Class<CellMeasurement> detailType() {
+        return CellMeasurement.class;
+    }
+
     /** Simulates the scenario until the failure's outcome is known. */
+    @Override
     public CellMeasurement simulate() {
         return simulate(null);
     }
@@ -70,7 +83,7 @@ public record CellRun(String text, long seed, RunStyle style, RunRequest request
         Options options = FailureRun.checkedIfUnsafe(scenario).listening(listener);
         RunRequest asked =
                 style == RunStyle.OPERATED && request.shortening() == null ? request.awaitingOperator() : request;
-        FailureOutcome outcome = new FailureRun(scenario, seed, options, asked).simulate();
+        FailureOutcome outcome = CaseRunner.simulate(scenario, seed, options, asked);
         // With some seeds, a random fault never occurs.
         return outcome.result().faults().stream()
                         .noneMatch(each ->

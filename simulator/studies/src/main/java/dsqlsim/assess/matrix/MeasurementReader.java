@@ -24,6 +24,7 @@ import dsqlsim.report.Downtime;
 import dsqlsim.report.EffectDetail;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.report.FailureHarm;
 import dsqlsim.report.FaultEvidence;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
@@ -35,7 +36,6 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.PhaseResult;
 import dsqlsim.report.ServiceReturn;
 import dsqlsim.report.SettledState.StateFigures;
-import dsqlsim.report.StudySummary;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadResult.ErrorCount;
@@ -136,8 +136,9 @@ public final class MeasurementReader {
         }
         LongestOutage cause = LongestOutage.of(result, fault);
         RecoveryTime longest = cause.longest();
-        ServiceReturn service = ServiceReturn.of(fault);
-        Extent downtime = StudySummary.downtimeOf(fault);
+        FailureHarm harm = FailureHarm.of(fault);
+        ServiceReturn service = harm.service();
+        Extent downtime = harm.downtime();
         boolean endedByRepair = downtime.is(ExtentKind.UNTIL_REPAIR)
                 && fault.healed() != null
                 && scenario.recoverOf(scenario.faults().get(0)).isPresent()
@@ -191,7 +192,9 @@ public final class MeasurementReader {
                 evidence(cause, aborts, endedByRepair),
                 outcome.seconds(),
                 null,
-                sample);
+                sample,
+                harm,
+                false);
     }
 
     /** Returns true if several outages add up to a recovery time. */
@@ -259,7 +262,7 @@ public final class MeasurementReader {
                 all.merge(
                         each.workload(),
                         each.seconds() == null ? fault.downtime() : Extent.of(each.seconds(), true),
-                        Extent::worse);
+                        Extent::max);
             }
         }
         return all;
@@ -304,12 +307,10 @@ public final class MeasurementReader {
         return cause.equals("occ-data") || cause.equals("deadlock");
     }
 
+    /** Returns null if all data is unavailable or damaged. */
     private static Double dataAtRisk(FaultResult fault) {
-        if (fault.rpo().allUnavailable()
-                || fault.mistake() != null && fault.mistake().lasts()) {
-            return null;
-        }
-        return FailureOutcome.dataAtRiskSeconds(fault);
+        FailureHarm harm = FailureHarm.of(fault);
+        return harm.commits().allUnavailable() || harm.commits().damaged() ? null : (Double) harm.secondsAtRisk();
     }
 
     /** Returns a degradation in a few words: {@code 61 % of redeem transactions fail}. */

@@ -1,5 +1,6 @@
 package dsqlsim.assess.matrix;
 
+import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.CommitMeans;
 import dsqlsim.report.EffectDetail;
@@ -24,7 +25,7 @@ final class RowState {
 
     /** Returns the worst state of some targets; null without one. With {@code extend}, a lost zone or region runs until it has settled. */
     static SettledState of(Trials trials, List<TargetTrial> targets, boolean extend) {
-        SettledState worst = ofTarget(trials, TargetTrial.worst(targets), extend);
+        SettledState worst = ofTarget(trials, CaseEvidence.worst(targets), extend);
         for (TargetTrial each : targets) {
             SettledState other = worst != null && worst.status().isSteady() ? ofTarget(trials, each, extend) : null;
             if (other != null

@@ -2,12 +2,15 @@ package dsqlsim.assess.matrix;
 
 import dsqlsim.assess.matrix.CellMeasurement.ObjectivePart;
 import dsqlsim.assess.matrix.MarginSearch.FoundMargin;
+import dsqlsim.assess.matrix.TargetTrial.TargetRun;
+import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.evidence.RunRequest;
 import dsqlsim.ledger.Assumption;
 import dsqlsim.ledger.Kind;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.report.AssessmentResult.DecidingFact;
 import dsqlsim.report.AssessmentResult.FailureEffect;
+import dsqlsim.report.Extent;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.ServiceRecovery;
 import dsqlsim.report.SettledState;
@@ -16,7 +19,6 @@ import dsqlsim.run.conclude.MeasuredOutage;
 import dsqlsim.scenario.ValueOrigin;
 import dsqlsim.text.Figures;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,11 +54,10 @@ public record RowTrial(
     public static RowTrial of(Trials trials, SystemFile system, FailureRow row) {
         List<TargetTrial> targets =
                 trials.each(trials.row(system, row), each -> each.hasConflicts() ? each : trials.followed(each));
-        TargetTrial worst = TargetTrial.worst(targets);
+        TargetTrial worst = CaseEvidence.worst(targets);
         // Each fact is tested on the worst target that it entered.
         List<TargetTrial> worstFirst = new ArrayList<>(targets);
-        worstFirst.sort(Comparator.comparing(
-                TargetTrial::measured, CellMeasurement.byHarm().reversed()));
+        worstFirst.sort(CaseEvidence.BY_VERDICT.reversed());
         boolean passes =
                 worst.measured().verdict() == Verdict.MET || worst.measured().isUnplaced();
         Map<String, Supplier<TestedFact>> tests = new LinkedHashMap<>();
@@ -108,7 +109,7 @@ public record RowTrial(
                                                         .hotTables()))
                         ? trial
                         : trials.followed(trial));
-        TargetTrial worst = TargetTrial.worst(whole);
+        TargetTrial worst = CaseEvidence.worst(whole);
         FailureEffect effect = worst.measured().effect();
         // A database that was not interrupted needs no second control run of the followed length.
         boolean known = application != null
@@ -136,7 +137,7 @@ public record RowTrial(
                 application(trials, targets),
                 RowState.of(trials, targets, false),
                 null,
-                UserFact.behind(TargetTrial.worst(targets)).stream()
+                UserFact.behind(CaseEvidence.worst(targets)).stream()
                         .map(each -> new TestedFact(each, null, null))
                         .toList());
     }
@@ -146,7 +147,7 @@ public record RowTrial(
      * downtime, so only targets above the current maximum are examined. If such a target has no database figure, the row has none.
      */
     private static ServiceRecovery application(Trials trials, List<TargetTrial> targets) {
-        ServiceRecovery worst = application(trials, TargetTrial.worst(targets));
+        ServiceRecovery worst = application(trials, CaseEvidence.worst(targets));
         for (TargetTrial each : targets) {
             if (worst != null
                     && worst.database() != null
@@ -222,7 +223,7 @@ public record RowTrial(
 
     /** An assumed time decides a miss if every target passes with the shortest plausible value. */
     private static TestedFact testedMiss(Trials trials, List<TargetTrial> targets, UserFact fact) {
-        TargetTrial worst = TargetTrial.worst(targets);
+        TargetTrial worst = CaseEvidence.worst(targets);
         TestedFact undecided = new TestedFact(fact, null, null);
         Assumption parameter =
                 fact.input() == null ? null : Ledger.find(fact.input().id()).orElseThrow();
@@ -263,26 +264,33 @@ public record RowTrial(
     }
 
     public TargetTrial worst() {
-        return TargetTrial.worst(targets);
+        return CaseEvidence.worst(targets);
+    }
+
+    /** Returns the evidence of all targets, starting with the worst one. */
+    public CaseEvidence<TargetRun> evidence() {
+        TargetTrial worst = worst();
+        return targets.stream()
+                .filter(each -> !each.target().label().equals(worst.target().label()))
+                .map(TargetTrial::evidence)
+                .reduce(worst.evidence(), CaseEvidence::and);
     }
 
     /** Returns the target with the worst miss of a passing row, which shows that run; empty for other rows. */
     public Optional<TargetTrial> rareMiss() {
-        List<TargetTrial> misses = targets.stream()
-                .flatMap(target -> target.runs().stream()
-                        .filter(run -> run.measured().verdict() == Verdict.MISSED)
-                        .map(run -> new TargetTrial(
-                                target.system(),
-                                target.row(),
-                                target.target(),
-                                target.runs(),
+        return evidence()
+                .rareMiss()
+                .flatMap(run -> targets.stream()
+                        .filter(each -> each.runs().contains(run))
+                        .findFirst()
+                        .map(each -> new TargetTrial(
+                                each.system(),
+                                each.row(),
+                                each.target(),
+                                each.runs(),
                                 run,
                                 run.measured(),
-                                target.share())))
-                .toList();
-        return misses.isEmpty() || worst().measured().verdict() != Verdict.MET
-                ? Optional.empty()
-                : Optional.of(TargetTrial.worst(misses));
+                                each.share())));
     }
 
     /** Returns true if every target passes, or lacks only the place of the application. */
@@ -298,8 +306,7 @@ public record RowTrial(
             if (other != null
                     && effect != null
                     && effect.rpo() != null
-                    && (other.rpo() == null
-                            || !effect.dataLoss().worse(other.dataLoss()).equals(effect.dataLoss()))) {
+                    && (other.rpo() == null || Extent.ORDER.compare(other.dataLoss(), effect.dataLoss()) > 0)) {
                 effect = effect.with(
                         other.rpo(), effect.unknown(), effect.detail().withDataLoss(other.dataLoss()));
             }

@@ -1,5 +1,6 @@
 package dsqlsim.assess.matrix;
 
+import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.evidence.ShareTest.CauseKind;
 import dsqlsim.evidence.ShareTest.ShareVerdict;
 import dsqlsim.report.AssessmentResult.FailureEffect;
@@ -26,31 +27,34 @@ public record TargetTrial(
         List<TargetRun> runs,
         TargetRun shown,
         CellMeasurement measured,
-        RunShare share) {
+        RunShare share)
+        implements MeasuredRun {
     /** One run with its number, which selects its seed. */
-    public record TargetRun(int number, CellRun run, CellMeasurement measured) {}
-
-    static TargetTrial of(SystemTarget place, ShareVerdict<TargetRun> tested) {
-        boolean anyMet = tested.runs().stream().anyMatch(each -> each.measured.verdict() == Verdict.MET);
-        // With some seeds, a random fault never occurs.
-        List<TargetRun> eligible = tested.shown().stream()
-                .filter(each -> !anyMet || each.measured.verdict() != null)
-                .toList();
-        RunFidelity highest = eligible.stream()
-                .map(each -> each.run.request().fidelity())
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
-        TargetRun shown = null;
-        double mostAtRisk = 0;
-        for (TargetRun each : eligible) {
-            if ((tested.verdict() == Verdict.MET || each.run.request().fidelity() == highest)
-                    && (shown == null || CellMeasurement.byHarm().compare(each.measured, shown.measured) > 0)) {
-                shown = each;
-            }
-            if (each.measured.effect() != null && each.measured.effect().rpo() != null) {
-                mostAtRisk = Math.max(mostAtRisk, each.measured.effect().rpo());
-            }
+    public record TargetRun(int number, CellRun run, CellMeasurement measured) implements MeasuredRun {
+        @Override
+        public RunFidelity fidelity() {
+            return run.request().fidelity();
         }
+    }
+
+    @Override
+    public RunFidelity fidelity() {
+        return shown.fidelity();
+    }
+
+    /** Returns the evidence of this target. */
+    CaseEvidence<TargetRun> evidence() {
+        return CaseEvidence.of(new ShareVerdict<>(verdict(), runs, List.of(shown), share));
+    }
+
+    static TargetTrial of(SystemTarget place, CaseEvidence<TargetRun> tested) {
+        boolean anyMet = tested.runs().stream().anyMatch(each -> each.verdict() == Verdict.MET);
+        TargetRun shown = tested.deciding();
+        double mostAtRisk = tested.supporting().stream()
+                .filter(each ->
+                        each.measured.effect() != null && each.measured.effect().rpo() != null)
+                .mapToDouble(each -> each.harm().secondsAtRisk())
+                .reduce(0, Math::max);
         CellMeasurement measured = shown.measured;
         if (measured.effect() != null) {
             boolean unknown = tested.verdict() == Verdict.UNKNOWN;
@@ -84,17 +88,6 @@ public record TargetTrial(
                 longer,
                 whole.ofTarget(measured.verdict(), rpo, whole.effect().unknown()),
                 share);
-    }
-
-    /** Returns the most harmful of some trials, and the first of equally harmful ones. */
-    public static TargetTrial worst(List<TargetTrial> trials) {
-        TargetTrial worst = trials.get(0);
-        for (TargetTrial each : trials) {
-            if (CellMeasurement.byHarm().compare(each.measured, worst.measured) > 0) {
-                worst = each;
-            }
-        }
-        return worst;
     }
 
     /** Returns the cheapest form of the model that gave this verdict. */

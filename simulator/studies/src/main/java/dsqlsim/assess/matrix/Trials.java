@@ -3,6 +3,7 @@ package dsqlsim.assess.matrix;
 import dsqlsim.assess.matrix.CellMeasurement.NormalOperation;
 import dsqlsim.assess.matrix.FailureTarget.RunStyle;
 import dsqlsim.assess.matrix.TargetTrial.TargetRun;
+import dsqlsim.evidence.CaseRunner;
 import dsqlsim.evidence.FidelityLadder;
 import dsqlsim.evidence.FidelityLadder.LadderPurpose;
 import dsqlsim.evidence.RunRequest;
@@ -22,7 +23,6 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.sensitivity.RangeStudy;
 import dsqlsim.vocabulary.RecoveryPhase;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,37 +40,32 @@ public final class Trials {
     /** A followed run must show this share of the known downtime. The last requests of a run can overstate an outage. */
     private static final double FOLLOWED_SHARE = 0.9;
 
-    private final Function<CellRun, CellMeasurement> runner;
+    private final CaseRunner<CellRun, CellMeasurement> runner;
     private final Tasks tasks;
-    private final Runnable onRun;
-
-    // Looked up, never iterated.
-    private final Map<CellRun, CellMeasurement> measurements;
 
     /** Null unless this is a {@link #screening}. It holds the problems of the original system. */
     private final List<Symptom> missed;
 
     public Trials(Function<CellRun, CellMeasurement> runner, Tasks tasks, Runnable onRun) {
-        // Looked up, never iterated.
-        this(runner, tasks, onRun, new HashMap<>(), null);
+        this(
+                new CaseRunner<>(run -> {
+                    CellMeasurement measured = runner.apply(run);
+                    onRun.run();
+                    return measured;
+                }),
+                tasks,
+                null);
     }
 
-    private Trials(
-            Function<CellRun, CellMeasurement> runner,
-            Tasks tasks,
-            Runnable onRun,
-            Map<CellRun, CellMeasurement> measurements,
-            List<Symptom> missed) {
+    private Trials(CaseRunner<CellRun, CellMeasurement> runner, Tasks tasks, List<Symptom> missed) {
         this.runner = runner;
         this.tasks = tasks;
-        this.onRun = onRun;
-        this.measurements = measurements;
         this.missed = missed;
     }
 
     /** Returns trials that screen each target, with the seed of its symptom if it has one. A search uses them. Their pass is no verdict. */
     public Trials screening(List<Symptom> symptoms) {
-        return new Trials(runner, tasks, onRun, measurements, List.copyOf(symptoms));
+        return new Trials(runner, tasks, List.copyOf(symptoms));
     }
 
     boolean isScreening() {
@@ -79,9 +74,7 @@ public final class Trials {
 
     /** Returns the number of distinct runs so far. */
     public int runs() {
-        synchronized (measurements) {
-            return measurements.size();
-        }
+        return runner.finished();
     }
 
     /** Applies a function to each element, in parallel if the assessment has threads. */
@@ -90,18 +83,7 @@ public final class Trials {
     }
 
     CellMeasurement measure(CellRun run) {
-        synchronized (measurements) {
-            CellMeasurement known = measurements.get(run);
-            if (known != null) {
-                return known;
-            }
-        }
-        CellMeasurement measured = runner.apply(run);
-        synchronized (measurements) {
-            measurements.put(run, measured);
-        }
-        onRun.run();
-        return measured;
+        return runner.run(run);
     }
 
     public NormalOperation normal(SystemFile system) {
@@ -288,10 +270,7 @@ public final class Trials {
     private TargetTrial ask(SystemTarget place, LadderPurpose purpose, RunRequest first) {
         FidelityLadder ladder = new FidelityLadder(
                 purpose, first, ShareTest.required(place.system().settings()), 1);
-        return TargetTrial.of(
-                place,
-                ladder.run(
-                        tasks, each -> run(place, each), each -> each.measured().sample()));
+        return TargetTrial.of(place, CaseRunner.test(ladder, tasks, each -> run(place, each)));
     }
 
     public TargetRun run(SystemTarget target, RunRequest request) {

@@ -13,6 +13,7 @@ import dsqlsim.assess.matrix.SystemFile;
 import dsqlsim.assess.matrix.TargetTrial;
 import dsqlsim.assess.matrix.Trials;
 import dsqlsim.assess.remedy.FindingCause;
+import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.parallel.Tasks;
 import dsqlsim.report.Judge;
 import dsqlsim.report.PassStatus;
@@ -82,7 +83,7 @@ public final class Assessments {
     /** Returns the status of one row, with an override of the required share. */
     public static PassStatus statusOfRow(String text, String failure, String share) {
         SystemFile system = system(text, share);
-        return PassStatus.of(TargetTrial.worst(trials().row(system, row(system, failure)))
+        return PassStatus.of(CaseEvidence.worst(trials().row(system, row(system, failure)))
                 .measured()
                 .verdict());
     }

@@ -8,10 +8,10 @@ import dsqlsim.assess.advice.RemedyCombination.ChangeSet;
 import dsqlsim.assess.matrix.CellMeasurement.ObjectivePart;
 import dsqlsim.assess.matrix.Symptom;
 import dsqlsim.assess.matrix.SystemFile;
-import dsqlsim.assess.matrix.TargetTrial;
 import dsqlsim.assess.matrix.Trials;
 import dsqlsim.assess.remedy.ArchitectureMoves;
 import dsqlsim.assess.remedy.SystemChange;
+import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.report.AssessmentAdvice.OptionMerit;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +74,7 @@ class OptionSearchTest {
     }
 
     private double downtime(ChangeSet set) {
-        return TargetTrial.worst(trials.row(set.system(), Assessments.row(set.system(), "zone")))
+        return CaseEvidence.worst(trials.row(set.system(), Assessments.row(set.system(), "zone")))
                 .measured()
                 .harm(ObjectivePart.RTO);
     }

@@ -9,6 +9,7 @@ import dsqlsim.assess.advice.RemedyTrial;
 import dsqlsim.assess.advice.SymptomGroup;
 import dsqlsim.assess.remedy.FindingCause;
 import dsqlsim.assess.remedy.TopologyAwareDriver;
+import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.report.EffectDetail;
 import dsqlsim.report.Verdict;
 import dsqlsim.words.FailureNames;
@@ -125,9 +126,9 @@ class EverydayFailuresTest {
                 """);
         Trials trials = Assessments.trials();
         List<TargetTrial> restarts = trials.row(system, Assessments.row(system, "restart"));
-        assertThat(TargetTrial.worst(restarts).measured().verdict()).isEqualTo(Verdict.MISSED);
+        assertThat(CaseEvidence.worst(restarts).measured().verdict()).isEqualTo(Verdict.MISSED);
 
-        SymptomGroup finding = SymptomGroup.by(FindingCause::ofRun, Symptom.of(TargetTrial.worst(restarts)))
+        SymptomGroup finding = SymptomGroup.by(FindingCause::ofRun, Symptom.of(CaseEvidence.worst(restarts)))
                 .get(0);
         assertThat(finding.cause().kind()).isEqualTo("read-only-connection");
         RemedyTrial remedy = new RemedySearch(trials, system, finding.symptoms())

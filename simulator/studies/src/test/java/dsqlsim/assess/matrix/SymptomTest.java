@@ -53,6 +53,7 @@ class SymptomTest {
                 run.duration(),
                 run.normal(),
                 run.sample(),
+                run.harm(),
                 run.lacksPlace());
         return new TargetTrial(
                 trial.system(), trial.row(), trial.target(), trial.runs(), trial.shown(), longer, trial.share());

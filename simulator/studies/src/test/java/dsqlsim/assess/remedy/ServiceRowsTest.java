@@ -14,6 +14,7 @@ import dsqlsim.assess.matrix.FailureTarget;
 import dsqlsim.assess.matrix.Symptom;
 import dsqlsim.assess.matrix.SystemFile;
 import dsqlsim.assess.matrix.TargetTrial;
+import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.report.Verdict;
 import dsqlsim.testing.FullOnly;
 import java.util.List;
@@ -64,7 +65,7 @@ class ServiceRowsTest {
     void anApplicationInOnlyTheThirdZoneMissesTheZoneObjective() {
         SystemFile system = system(ONE_REGION, "zone: us-east-1c, application: {standby: none}", "zone: {rto: 2m}", "");
 
-        TargetTrial worst = TargetTrial.worst(trials().row(system, row(system, "zone")));
+        TargetTrial worst = CaseEvidence.worst(trials().row(system, row(system, "zone")));
 
         assertThat(worst.target().label()).isEqualTo("us-east-1c lost");
         assertThat(CauseSearch.findings(

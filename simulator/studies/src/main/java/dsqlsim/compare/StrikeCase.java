@@ -1,0 +1,85 @@
+package dsqlsim.compare;
+
+import dsqlsim.compare.DesignRun.Task;
+import dsqlsim.evidence.CaseEvidence;
+import dsqlsim.evidence.CaseRunner;
+import dsqlsim.evidence.FailureRun;
+import dsqlsim.evidence.FidelityLadder;
+import dsqlsim.evidence.FidelityLadder.LadderPurpose;
+import dsqlsim.evidence.RunRequest;
+import dsqlsim.evidence.ShareTest;
+import dsqlsim.parallel.Tasks;
+import dsqlsim.report.Verdict;
+import dsqlsim.report.VerdictRules;
+import dsqlsim.run.play.Options;
+import dsqlsim.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * One architecture with one failed region, and the runs that test its objectives.
+ *
+ * @param first the task of its first replication
+ * @param added the further runs, as the expectations count them
+ * @param failed a further run whose simulation failed, or null
+ */
+record StrikeCase(Task first, CaseEvidence<DesignRun> tested, List<DesignRun> added, DesignRun failed) {
+    /** Counts the replications that are among {@code all}, and adds runs until the verdict is settled. */
+    static StrikeCase of(
+            Task first,
+            List<DesignRun> all,
+            boolean shorten,
+            Tasks tasks,
+            BiFunction<Task, Options, DesignRun> simulate) {
+        List<DesignRun> made = all.stream().filter(each -> covers(first, each)).toList();
+        Scenario scenario = first.strike().scenario();
+        Options options = FailureRun.checkedIfUnsafe(scenario);
+        UnaryOperator<RunRequest> raise = request ->
+                reusable(made, request).map(each -> request.in(each.fidelity())).orElse(request);
+        Function<RunRequest, DesignRun> execute = request -> reusable(made, request)
+                .orElseGet(() -> simulate.apply(new Task(first.fit(), first.strike(), request), options)
+                        .figuresOnly());
+        RunRequest report = RunRequest.report(first.request().model());
+        RunRequest start = shorten ? report.loaded() : report.whole();
+        FidelityLadder ladder =
+                new FidelityLadder(LadderPurpose.VERDICT, start, ShareTest.required(scenario.settings()), made.size());
+        CaseEvidence<DesignRun> tested = CaseRunner.test(ladder, tasks, execute, raise);
+        List<DesignRun> added = ComparedExpectations.added(made, tested.runs(), execute);
+        return new StrikeCase(
+                first,
+                tested,
+                added,
+                Stream.concat(tested.runs().stream(), added.stream())
+                        .filter(DesignRun::failed)
+                        .findFirst()
+                        .orElse(null));
+    }
+
+    /** Returns the evidence on an architecture. The worst replication decides a strike that has no share test. */
+    static CaseEvidence<DesignRun> evidence(List<DesignRun> replications, List<StrikeCase> cases) {
+        List<DesignRun> untested = new ArrayList<>(replications);
+        untested.removeIf(run -> cases.stream().anyMatch(each -> covers(each.first, run)));
+        Verdict verdict = VerdictRules.worst(untested.stream()
+                .map(each -> VerdictRules.objectives(
+                        each.detail().faults(), each.detail().workloads()))
+                .toList());
+        return cases.stream()
+                .map(StrikeCase::tested)
+                .reduce(CaseEvidence.uncounted(untested, verdict), CaseEvidence::and);
+    }
+
+    private static Optional<DesignRun> reusable(List<DesignRun> made, RunRequest request) {
+        return made.stream()
+                .filter(each -> each.task().request().covers(request))
+                .findFirst();
+    }
+
+    private static boolean covers(Task first, DesignRun run) {
+        return run.task().isOf(first.fit()) && run.task().strike().failsSameRegion(first.strike());
+    }
+}
