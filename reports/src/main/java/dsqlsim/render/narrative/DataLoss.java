@@ -168,7 +168,7 @@ public record DataLoss(
             parts.add(damage == MistakeDamage.LASTING ? "data still damaged" : "restore not complete");
         }
         if (allUnavailable) {
-            parts.add("all data unavailable");
+            parts.add(HarmText.ALL_UNAVAILABLE);
         } else if (unavailable > 0) {
             parts.add(Figures.counted(unavailable, "commit") + " unavailable");
         }

@@ -29,7 +29,7 @@ public final class FaultWords {
     /** Slow service may lose this share of its requests, and is still not called unavailable. */
     private static final double FAILED_WHILE_SLOW = 0.05;
     /** The RTO of a partial failure that did not end. */
-    public static final String STILL_DEGRADED = "still degraded";
+    public static final String STILL_DEGRADED = HarmText.unrecovered(true);
 
     private FaultWords() {}
 
@@ -179,7 +179,7 @@ public final class FaultWords {
 
     /** Returns the label of an outage without an end. A partial failure must not read like a database that is down. */
     public static String unrecovered(RecoveryTime time) {
-        return Story.isStillDegraded(time) ? STILL_DEGRADED : "not recovered";
+        return HarmText.unrecovered(Story.isStillDegraded(time));
     }
 
     /** The anomalies that clients saw no error for, such as {@code 12 lost updates, 15 conflicts}; empty if there were none. */

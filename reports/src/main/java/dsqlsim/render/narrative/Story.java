@@ -57,11 +57,6 @@ public final class Story {
         return FaultWords.kind(fault) + described + " " + when(fault);
     }
 
-    /** True for maintenance that did not start. */
-    public static boolean wasRejected(FaultResult fault) {
-        return FaultCategory.isMaintenance(fault) && FaultWords.neverBegan(fault);
-    }
-
     private static String when(FaultResult fault) {
         String first = Figures.instant(fault.at());
         if (FaultWords.isOperation(fault)

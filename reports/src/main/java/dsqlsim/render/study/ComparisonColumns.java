@@ -6,6 +6,7 @@ import dsqlsim.render.narrative.DatabaseName;
 import dsqlsim.render.narrative.DegradationLabel;
 import dsqlsim.render.narrative.FaultWords;
 import dsqlsim.render.narrative.FigureOverRuns;
+import dsqlsim.render.narrative.HarmText;
 import dsqlsim.render.narrative.MistakeStory;
 import dsqlsim.render.narrative.RowSize;
 import dsqlsim.render.narrative.WorstOutage;
@@ -410,7 +411,7 @@ public final class ComparisonColumns {
         boolean unknown = design.detail() != null && design.detail().rtoVerdict() == Verdict.UNKNOWN;
         return design.openDowntime()
                 .map(Extent::text)
-                .orElse(design.isDegraded() ? FaultWords.STILL_DEGRADED : unknown ? UNKNOWN : "not recovered");
+                .orElse(unknown && !design.isDegraded() ? UNKNOWN : HarmText.unrecovered(design.isDegraded()));
     }
 
     /** One unit for the whole column makes its cells comparable. */

@@ -1,6 +1,7 @@
 package dsqlsim.render.summary;
 
 import dsqlsim.diagnosis.AssumedWaits;
+import dsqlsim.diagnosis.FaultCategory;
 import dsqlsim.render.document.Headline;
 import dsqlsim.render.narrative.DataLoss;
 import dsqlsim.render.narrative.ErrorTable;
@@ -109,7 +110,7 @@ public final class Gist {
                 .filter(Objects::nonNull)
                 .forEach(clauses::add);
         boolean stated = result.faults().stream()
-                .anyMatch(Story::wasRejected); // Older files state it as the reason of an unknown RTO.
+                .anyMatch(FaultCategory::wasRejected); // Older files state it as the reason of an unknown RTO.
         for (SystemEvent event : result.events()) {
             if (clauses.isEmpty() && !stated && event.type().equals(EventTypes.OPERATION_REFUSED)) {
                 clauses.add(event.subject() + " at " + Figures.moment(event.at()) + " was rejected: " + event.detail());

@@ -8,6 +8,7 @@ import dsqlsim.render.document.ReportTable;
 import dsqlsim.render.document.ReportTable.CellKind;
 import dsqlsim.render.document.TableOf;
 import dsqlsim.render.narrative.DatabaseName;
+import dsqlsim.render.narrative.HarmText;
 import dsqlsim.report.AbortSample;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.RunResult;
@@ -177,7 +178,7 @@ public final class StateReport {
         return switch (status) {
             case SETTLED -> "settled";
             case REPAIRED -> "after the repair";
-            case NOT_RECOVERED -> partlyServed ? "still degraded" : "not recovered";
+            case NOT_RECOVERED -> HarmText.unrecovered(partlyServed);
             case QUEUE_GROWS -> QUEUE_GROWS;
             case TOO_SHORT -> "not yet settled";
         };

@@ -2,6 +2,7 @@ package dsqlsim.diagnosis;
 
 import dsqlsim.report.FaultResult;
 import java.util.List;
+import java.util.Objects;
 
 /** Tells planned maintenance from the other faults of a result. */
 public final class FaultCategory {
@@ -13,5 +14,10 @@ public final class FaultCategory {
     /** True for an upgrade or a blue/green switchover. */
     public static boolean isMaintenance(FaultResult fault) {
         return MAINTENANCE.contains(fault.kind());
+    }
+
+    /** Returns true for maintenance that did not start. */
+    public static boolean wasRejected(FaultResult fault) {
+        return isMaintenance(fault) && fault.rtoUnknown() != null && Objects.equals(fault.healed(), fault.at());
     }
 }

@@ -3,6 +3,7 @@ package dsqlsim.assess;
 import com.google.common.hash.Hashing;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.assess.matrix.AssessmentRequest;
+import dsqlsim.evidence.FolderPlan;
 import dsqlsim.evidence.RunFolder;
 import dsqlsim.files.FileOutput;
 import dsqlsim.report.AssessmentStage;
@@ -11,6 +12,7 @@ import dsqlsim.run.ModelOrigin;
 import dsqlsim.run.conclude.ModelId;
 import dsqlsim.run.conclude.Reproduction;
 import dsqlsim.scenario.parse.Library;
+import dsqlsim.text.Durations;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -43,6 +45,9 @@ public final class AssessmentFolder {
 
     /** The files and folders that an assessment writes beside {@link #PLAN}. */
     private static final List<String> CONTENT = List.of(RUNS, "cells", "remedies", "margins", AssessmentFiles.REMEDIED);
+
+    /** The form in which a plan stores its version and its model. */
+    private static final Pattern ORIGIN = Pattern.compile("dsqlsim (\\S+) with model (\\S+)");
 
     private final RunFolder folder;
 
@@ -72,6 +77,21 @@ public final class AssessmentFolder {
                     request.rpoNanos(),
                     Reproduction.bundledName(request.scenario()).orElse(""));
         }
+
+        private FolderPlan inputs(boolean withScenario) {
+            Matcher origin = ORIGIN.matcher(String.valueOf(model));
+            return new FolderPlan(
+                            "assessment",
+                            origin.matches()
+                                    ? new ModelOrigin(origin.group(1), origin.group(2))
+                                    : new ModelOrigin(null, model),
+                            withScenario ? scenario : null)
+                    .with("--set", set)
+                    .with("seed", seed)
+                    .with("--architectures", alternatives)
+                    .with("--rto", rto < 0 ? "unset" : Durations.format((double) rto))
+                    .with("--rpo", rpo < 0 ? "unset" : Durations.format((double) rpo));
+        }
     }
 
     private AssessmentFolder(Path folder) {
@@ -94,34 +114,17 @@ public final class AssessmentFolder {
             return Optional.of(PLAN + " is not the plan of an assessment; use a new folder");
         }
         AssessmentPlan asked = AssessmentPlan.of(request);
-        Map<String, Function<AssessmentPlan, Object>> parts = new LinkedHashMap<>();
         boolean hasMoreRows = stored.lastStage()
                 .filter(each -> !omitted(each).containsAll(request.omitted()))
                 .isPresent();
-        if (!hasMoreRows && stored.finished(request).isEmpty()) {
-            parts.put("it is unfinished, and from " + kept.model, AssessmentPlan::model);
-        }
-        if (asked.model.equals(kept.model) || !stored.isOfBundled(kept, asked.bundled)) {
-            parts.put("its scenario text differs", AssessmentPlan::scenario);
-        }
-        parts.put("its --set options differ", AssessmentPlan::set);
-        parts.put("its seed is " + kept.seed, AssessmentPlan::seed);
-        parts.put("its architectures differ", AssessmentPlan::alternatives);
-        parts.put("its --rto differs", AssessmentPlan::rto);
-        parts.put("its --rpo differs", AssessmentPlan::rpo);
-        List<String> differences = new ArrayList<>();
-        if (hasMoreRows) {
-            differences.add("it has rows that --only leaves out");
-        }
-        for (Map.Entry<String, Function<AssessmentPlan, Object>> part : parts.entrySet()) {
-            if (!part.getValue().apply(asked).equals(part.getValue().apply(kept))) {
-                differences.add(part.getKey());
-            }
-        }
-        return differences.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "holds a different assessment: " + String.join("; ", differences) + ". Use a new folder.");
+        boolean finished = hasMoreRows || stored.finished(request).isPresent();
+        boolean sameText = asked.model.equals(kept.model) || !stored.isOfBundled(kept, asked.bundled);
+        return asked.inputs(sameText)
+                .stateOf(kept.inputs(sameText), finished)
+                .refusal()
+                .or(() -> Optional.of(
+                                "holds a different assessment: it has rows that --only leaves out. Use a new folder")
+                        .filter(_ -> hasMoreRows));
     }
 
     /**

@@ -11,7 +11,7 @@ import dsqlsim.assess.matrix.TargetTrial.TargetRun;
 import dsqlsim.assess.matrix.Trials;
 import dsqlsim.diagnosis.BilledInstances;
 import dsqlsim.evidence.CaseEvidence;
-import dsqlsim.evidence.InputLines;
+import dsqlsim.refit.InputLines;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.ClientGroup;
 import dsqlsim.report.AssessmentResult.FailureEffect;

@@ -2,8 +2,8 @@ package dsqlsim.compare;
 
 import dsqlsim.compare.DesignRun.Task;
 import dsqlsim.evidence.FailureOutcome;
-import dsqlsim.evidence.InputLines;
 import dsqlsim.kernel.LoadScale;
+import dsqlsim.refit.InputLines;
 import dsqlsim.refit.Port;
 import dsqlsim.render.summary.Summarizer;
 import dsqlsim.report.RunAccount;

@@ -2,7 +2,7 @@ package dsqlsim.compare;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Guarantees;
-import dsqlsim.evidence.CaseEvidence;
+import dsqlsim.render.narrative.HarmText;
 import dsqlsim.report.Comparison.PromiseResult;
 import dsqlsim.report.Comparison.PromiseVerdict;
 import dsqlsim.report.Extent;
@@ -15,7 +15,6 @@ import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SilentOverwrites;
 import dsqlsim.report.WorstCase;
 import dsqlsim.run.play.Experiment;
-import dsqlsim.text.Figures;
 import dsqlsim.txn.Verb;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import java.util.ArrayList;
@@ -74,28 +73,11 @@ final class PromiseFindings {
                     byDisruption.merge(disruption, run.detail().harmOf(those), FailureHarm::max));
         }
         byDisruption.forEach((disruption, worst) -> {
-            bound("rpo", disruption, loss(worst) + label, limit -> rpoVerdict(worst, limit));
+            bound("rpo", disruption, HarmText.loss(worst) + label, limit -> rpoVerdict(worst, limit));
             if (worst.end() != OutageEnd.UNKNOWN) {
-                bound("rto", disruption, outage(worst) + label, limit -> rtoVerdict(worst, limit));
+                bound("rto", disruption, HarmText.downtime(worst) + label, limit -> rtoVerdict(worst, limit));
             }
         });
-    }
-
-    private static String loss(FailureHarm worst) {
-        if (worst.commits().lost() > 0) {
-            return Phrases.counted(worst.commits().lost(), "commit", "commits") + " lost, "
-                    + Figures.duration(worst.lostSeconds());
-        } else if (worst.commits().allUnavailable()) {
-            return "all data unavailable";
-        } else if (worst.commits().unavailable() > 0) {
-            return Phrases.counted(worst.commits().unavailable(), "commit", "commits") + " unavailable";
-        } else if (worst.commits().overwritten() > 0) {
-            return Phrases.counted(worst.commits().overwritten(), "write", "writes") + " overwritten";
-        }
-        RpoExposure exposure = worst.exposure();
-        return worst.commits().damaged()
-                ? "data not restored"
-                : "no acknowledged commit lost" + (exposure == null ? "" : "; " + exposure.label());
     }
 
     /** A bound holds only if the data was safe. Loss within a bound, such as a backup interval, is loss that nothing guards against. */
@@ -111,13 +93,6 @@ final class PromiseFindings {
         return worst.commits().destroyed() > 0 || worst.commits().damaged() || atRisk > 0
                 ? PromiseVerdict.NOT_PROMISED
                 : PromiseVerdict.HOLDS;
-    }
-
-    private static String outage(FailureHarm worst) {
-        if (worst.end() == OutageEnd.MEASURED) {
-            return "RTO " + Figures.duration(worst.rto());
-        }
-        return worst.service().after() == null ? "not recovered" : "still degraded";
     }
 
     private static PromiseVerdict rtoVerdict(FailureHarm worst, double limit) {
@@ -186,7 +161,7 @@ final class PromiseFindings {
         boolean missing = worst.lost() + worst.unavailable() + worst.overwritten() > 0 || worst.allUnavailable();
         if (check.check().equals("durability") && missing && verdict != PromiseVerdict.VIOLATED) {
             // The check sees neither the runs that a verdict adds, nor a restore after the scenario's end.
-            observed = loss(CaseEvidence.extremes(design.shown()));
+            observed = HarmText.loss(design.harm());
             noViolation = false;
             boolean restored = worst.detail().restoredFromBackup()
                     || design.faults().stream().anyMatch(each -> each.mistake() != null);

@@ -18,6 +18,7 @@ import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
 import dsqlsim.run.BriefScenario;
 import dsqlsim.run.drive.ScenarioTimers;
+import dsqlsim.run.estimate.CopyDoubt;
 import dsqlsim.run.estimate.CopyLimits;
 import dsqlsim.run.estimate.LongestOutage;
 import dsqlsim.run.play.Options;
@@ -30,7 +31,6 @@ import dsqlsim.txn.Deadline.DeadlineKind;
 import dsqlsim.vocabulary.RecoveryPhase;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Simulates one scenario until the outcome of its failure is known.
@@ -131,7 +131,7 @@ public final class FailureRun {
         return limitsHold(outcome) ? outcome : outcome.needingFullSize();
     }
 
-    /** Tests the limits of the scaled form. A miss by a queue needs no test, because it is always confirmed at full size. */
+    /** Asks {@link CopyDoubt} about the scaled form, and tests its limits. A miss by a queue needs no test, because it is always confirmed at full size. */
     private boolean limitsHold(FailureOutcome outcome) {
         boolean givesVerdict = request.proof() == RunProof.ALL_TYPES || request.proof() == RunProof.OBJECTIVES;
         boolean confirmsCopy = request.isFullSize() && request.model().scalesLoad();
@@ -139,15 +139,17 @@ public final class FailureRun {
             return true;
         }
         CopyLimits limits = new CopyLimits(scenario, outcome.last().trial());
-        // Chance decides whether a storm begins. If the real load has the queue too, every seed needs that load.
-        if (outcome.verdict() == Verdict.MET && limits.isNearRetryStorm()) {
+        Verdict verdict = outcome.verdict();
+        if (verdict == Verdict.MET && CopyDoubt.after(limits).stream().anyMatch(FidelityLadder::confirms)) {
             return false;
         }
-        Predicate<Scenario> agrees = other ->
-                new FailureRun(this, other, request.unwatched()).untested().verdict() == outcome.verdict();
-        return outcome.verdict() == Verdict.MET
-                ? limits.passHolds(agrees)
-                : outcome.verdict() != Verdict.MISSED || outcome.sample().queued() || limits.missHolds(agrees);
+        Optional<Scenario> otherLimits = verdict == Verdict.MET
+                ? limits.tighter()
+                : verdict == Verdict.MISSED && !outcome.sample().queued() ? limits.looser() : Optional.empty();
+        return otherLimits
+                .map(other -> new FailureRun(this, other, request.unwatched()).untested())
+                .map(other -> other.verdict() == verdict)
+                .orElse(true);
     }
 
     private FailureOutcome untested() {

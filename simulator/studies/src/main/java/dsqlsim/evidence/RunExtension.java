@@ -3,10 +3,10 @@ package dsqlsim.evidence;
 import static dsqlsim.evidence.FailureRun.CONFIRMATION_NANOS;
 
 import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.diagnosis.FaultCategory;
 import dsqlsim.evidence.RunRequest.RunProof;
 import dsqlsim.fault.RandomFaults;
 import dsqlsim.refit.FileFault;
-import dsqlsim.render.narrative.Story;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.OpenQuestions.RtoDoubt;
@@ -142,7 +142,7 @@ final class RunExtension {
     static boolean isOpen(FaultResult fault) {
         return fault.noEffect() == null
                 && (Double.isInfinite(LongestOutage.downtimeSeconds(fault))
-                        || fault.rtoUnknown() != null && !Story.wasRejected(fault));
+                        || fault.rtoUnknown() != null && !FaultCategory.wasRejected(fault));
     }
 
     /** Repeats a try with a later end while its outage is open, and a later end can show more. */

@@ -12,9 +12,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -120,13 +118,6 @@ public record RunFolder(Path path, String planFile, String runsFolder) {
         try (Stream<Path> files = Files.list(path.resolve(runsFolder))) {
             return files.filter(each -> each.getFileName().toString().matches("[0-9a-f]{32}[.]json"))
                     .count();
-        }
-    }
-
-    /** Adds a clause to {@code all} if one input of the stored plan differs from the requested one. */
-    public static void differ(List<String> all, String input, Object kept, Object asked) {
-        if (!Objects.equals(kept, asked)) {
-            all.add("its " + input + " is " + kept + ", not " + asked);
         }
     }
 }

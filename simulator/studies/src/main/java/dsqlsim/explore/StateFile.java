@@ -1,5 +1,6 @@
 package dsqlsim.explore;
 
+import dsqlsim.evidence.FolderPlan;
 import dsqlsim.evidence.RunFolder;
 import dsqlsim.explore.Totals.Finding;
 import dsqlsim.explore.check.Coverage;
@@ -11,7 +12,6 @@ import dsqlsim.run.conclude.ModelId;
 import dsqlsim.run.conclude.ProgramVersion;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -69,18 +69,16 @@ public final class StateFile {
         SavedExploration state = folder.plan(SavedExploration.class).orElseThrow(this::damaged);
         Matcher kept = inputs(state.identity);
         Totals totals = totals(state);
-        List<String> differences = differences(kept, inputs(identity()));
-        if (!differences.isEmpty()) {
-            throw new IOException(
-                    path + " holds a different exploration: " + String.join("; ", differences) + ". Use a new folder");
-        }
         version = state.version == null ? kept.group("version") : state.version;
         model = state.model == null ? kept.group("model") : state.model;
         boolean finished = totals.runs() >= request.runs() || (request.untilFound() && totals.violated() > 0);
-        if (otherModel().isPresent() && !finished) {
-            throw new IOException(path + " holds " + totals.runs() + " runs of "
-                    + new ModelOrigin(version, model).differenceFrom(ModelOrigin.current())
-                    + ". Use a new folder, or open these results with --runs " + totals.runs());
+        FolderPlan asked = plan(inputs(identity()), ModelOrigin.current());
+        FolderPlan stored = plan(kept, new ModelOrigin(version, model));
+        Optional<String> refusal = asked.stateOf(stored, finished).refusal();
+        if (refusal.isPresent()) {
+            boolean readable = asked.stateOf(stored, true).refusal().isEmpty();
+            throw new IOException(path + " " + refusal.get()
+                    + (readable ? ", or open these results with --runs " + totals.runs() : ""));
         }
         return totals;
     }
@@ -154,26 +152,15 @@ public final class StateFile {
         return inputs;
     }
 
-    private static List<String> differences(Matcher kept, Matcher asked) {
-        List<String> all = new ArrayList<>();
-        if ((kept.group("kinds") == null) != (asked.group("kinds") == null)) {
-            all.add("it was made " + (kept.group("kinds") == null ? "without" : "with") + " --objectives");
-        } else {
-            RunFolder.differ(all, "choice of --kinds and --exclude", kept.group("kinds"), asked.group("kinds"));
-        }
-        if (kept.group("scenario").equals(asked.group("scenario"))) {
-            RunFolder.differ(all, "--set", kept.group("set"), asked.group("set"));
-        } else {
-            all.add("its scenario text differs");
-        }
+    private static FolderPlan plan(Matcher inputs, ModelOrigin origin) {
+        FolderPlan plan = new FolderPlan("exploration", origin, inputs.group("scenario"))
+                .with("use of --objectives", inputs.group("kinds") != null)
+                .with("choice of --kinds and --exclude", Objects.toString(inputs.group("kinds"), "[]"))
+                .with("--set", inputs.group("set").isEmpty() ? "[]" : inputs.group("set"));
         for (String each : List.of("seed", "budget", "bug", "architecture")) {
-            RunFolder.differ(
-                    all,
-                    "--" + each,
-                    Objects.toString(kept.group(each), "the default"),
-                    Objects.toString(asked.group(each), "the default"));
+            plan = plan.with("--" + each, Objects.toString(inputs.group(each), "the default"));
         }
-        return all;
+        return plan;
     }
 
     private Totals totals(SavedExploration state) throws IOException {

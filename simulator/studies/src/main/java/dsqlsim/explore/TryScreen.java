@@ -4,12 +4,11 @@ import dsqlsim.assess.FailureCell;
 import dsqlsim.evidence.FailureOutcome;
 import dsqlsim.evidence.ShareTest.RunSample;
 import dsqlsim.explore.generator.Draft;
-import dsqlsim.fault.ConnectionFailure;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultTrait;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.Verdict;
-import dsqlsim.run.estimate.CloseCalls;
+import dsqlsim.run.estimate.CopyDoubt;
 import dsqlsim.run.estimate.CopyLimits;
 import dsqlsim.run.scale.JudgedFaults;
 import dsqlsim.run.scale.LatencyMargin;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -81,12 +81,13 @@ final class TryScreen {
 
     /** Runs the copies of a failure until one passes clearly, or a larger one would not. Returns empty if none can pass. */
     Optional<CopyRun> run(Draft draft, Scenario failure, boolean awaitsOperator) {
-        if (ScaleModel.untrustedFault(failure).isPresent() || hasRtoWithinAStall(failure)) {
+        Set<CopyDoubt> certain = CopyDoubt.before(failure);
+        if (certain.contains(CopyDoubt.UNTRUSTED_FAULT) || hasRtoWithinAStall(failure)) {
             return Optional.empty();
         }
         CopyRun last = null;
         for (ScaledFailure copy : copies(draft, failure)) {
-            if (copy.factor > 1 && needsRealLoad(failure)) {
+            if (copy.factor > 1 && !certain.isEmpty()) {
                 continue;
             }
             // This also tests the copy's limits.
@@ -95,8 +96,11 @@ final class TryScreen {
             boolean roomy = sample.verdict() == Verdict.MET
                     && outcome.judged().verdict() == RunVerdict.MET
                     && sample.used() <= CLEAR_PART;
-            if (roomy && !sample.needsFullSize() && !doubtsPass(copy, outcome)) {
-                return Optional.of(new CopyRun(outcome, copy.factor == 1 || !dependsOnNewConnections(outcome)));
+            CopyLimits limits = new CopyLimits(copy.scenario, outcome.last().trial());
+            if (roomy
+                    && !sample.needsFullSize()
+                    && CopyDoubt.ofOnlyRun(limits, copy.factor).isEmpty()) {
+                return Optional.of(new CopyRun(outcome, true));
             }
             last = new CopyRun(outcome, false);
             if (!roomy && !sample.queued()) {
@@ -104,27 +108,6 @@ final class TryScreen {
             }
         }
         return Optional.ofNullable(last);
-    }
-
-    /**
-     * Even at the real load, the timing of a copy can decide whether clients fail over and have to fill another pool. It also decides which
-     * connections an exhausted quota refuses.
-     */
-    private static boolean doubtsPass(ScaledFailure copy, FailureOutcome outcome) {
-        CopyLimits limits = new CopyLimits(copy.scenario, outcome.last().trial());
-        return CloseCalls.doubtsPass(limits, copy.factor)
-                || limits.quotas().number() >= 1
-                || limits.result().faults().stream()
-                        .filter(each ->
-                                each.objective() != null && each.objective().rto() != null)
-                        .anyMatch(each ->
-                                limits.mayRefillTooSlowly(each, each.objective().rto()));
-    }
-
-    /** Returns true if any pass of a smaller load would be doubted, so that its run would be wasted. */
-    private static boolean needsRealLoad(Scenario failure) {
-        boolean hasRto = failure.faults().stream().anyMatch(each -> JudgedFaults.rtoNanos(failure, each) >= 0);
-        return blocksNewConnections(failure) || (hasRto && CloseCalls.feelsRareStalls(failure));
     }
 
     /**
@@ -138,18 +121,6 @@ final class TryScreen {
         return failure.faults().stream()
                 .mapToDouble(each -> JudgedFaults.rtoNanos(failure, each) / 1e9)
                 .anyMatch(rto -> rto >= 0 && CLEAR_PART * rto < stallSeconds + ScaleModel.SPARSE_ERROR_SECONDS);
-    }
-
-    static boolean blocksNewConnections(Scenario failure) {
-        return failure.faults().stream().anyMatch(each -> each.lasts() && each.action() instanceof ConnectionFailure);
-    }
-
-    /** An outage of new connections ends only when a pool happens to open one, and the pools of a copy do so at other times. */
-    private static boolean dependsOnNewConnections(FailureOutcome outcome) {
-        return outcome.result().faults().stream()
-                .anyMatch(each -> each.healed() == null
-                        && each.downtime().seconds()
-                                > CloseCalls.requestSeconds(each) + ScaleModel.SPARSE_ERROR_SECONDS);
     }
 
     /**

@@ -1,7 +1,7 @@
 package dsqlsim.risk;
 
 import dsqlsim.diagnosis.OutageCause;
-import dsqlsim.evidence.InputLines;
+import dsqlsim.refit.InputLines;
 import dsqlsim.report.Degradation;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OutageEvidence;

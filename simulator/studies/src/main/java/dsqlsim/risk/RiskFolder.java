@@ -1,5 +1,7 @@
 package dsqlsim.risk;
 
+import dsqlsim.evidence.FolderPlan;
+import dsqlsim.evidence.FolderPlan.FolderState.FinishedByAnotherModel;
 import dsqlsim.evidence.RunFolder;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.ResultJson.UnreadableResultException;
@@ -10,7 +12,6 @@ import dsqlsim.vocabulary.WarningKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,7 +41,16 @@ public final class RiskFolder {
             long seed,
             int runs,
             List<String> architectures,
-            boolean full) {}
+            boolean full) {
+        private FolderPlan inputs() {
+            return new FolderPlan("risk study", new ModelOrigin(version, model), scenario)
+                    .with("--set", set)
+                    .with("--seed", seed)
+                    .with("--runs", runs)
+                    .with("--architectures", architectures)
+                    .with("--full", full);
+        }
+    }
 
     private RiskFolder(Path folder) {
         this.folder = new RunFolder(folder, PLAN, RUNS);
@@ -59,7 +69,7 @@ public final class RiskFolder {
                     : Optional.empty();
         }
         return keptPlan(folder)
-                .map(kept -> difference(kept, plan))
+                .map(kept -> plan.inputs().stateOf(kept.inputs(), false).refusal())
                 .orElse(Optional.of(PLAN + " is not a risk plan; use a new folder"));
     }
 
@@ -70,13 +80,12 @@ public final class RiskFolder {
     public static Optional<RiskResult> finishedByAnotherModel(Path folder, RiskPlan plan) {
         try {
             RiskPlan kept = keptPlan(folder).orElse(null);
-            if (kept == null
-                    || isSameModel(kept, plan)
-                    || !differentInputs(kept, plan).isEmpty()) {
+            if (kept == null || !(plan.inputs().stateOf(kept.inputs(), true) instanceof FinishedByAnotherModel)) {
                 return Optional.empty();
             }
             RiskResult stored = ResultJson.readRisk(Files.readString(folder.resolve(RESULT)));
-            return Optional.of(origin(kept)
+            return Optional.of(kept.inputs()
+                    .origin()
                     .warning()
                     .map(each -> stored.withFirstWarning(new Warning(WarningKind.UNEQUAL_RUNS, each)))
                     .orElse(stored));
@@ -85,46 +94,13 @@ public final class RiskFolder {
         }
     }
 
-    private static boolean isSameModel(RiskPlan kept, RiskPlan plan) {
-        return plan.model.equals(kept.model) && plan.version.equals(kept.version);
-    }
-
     private static Optional<RiskPlan> keptPlan(Path folder) {
         return new RiskFolder(folder).folder.plan(RiskPlan.class);
     }
 
     /** Returns the version and model of the study in a folder, which must have a plan. */
     public static ModelOrigin origin(Path folder) {
-        return origin(keptPlan(folder).orElseThrow());
-    }
-
-    private static ModelOrigin origin(RiskPlan plan) {
-        return new ModelOrigin(plan.version, plan.model);
-    }
-
-    private static Optional<String> difference(RiskPlan kept, RiskPlan plan) {
-        List<String> inputs = differentInputs(kept, plan);
-        if (!inputs.isEmpty()) {
-            return Optional.of("holds a different risk study: " + String.join("; ", inputs) + ". Use a new folder");
-        }
-        return isSameModel(kept, plan)
-                ? Optional.empty()
-                : Optional.of("holds no readable " + RESULT + ", and its runs are from "
-                        + origin(kept).differenceFrom(origin(plan))
-                        + ". A study cannot mix two models or versions; use a new folder");
-    }
-
-    private static List<String> differentInputs(RiskPlan kept, RiskPlan plan) {
-        List<String> all = new ArrayList<>();
-        if (!plan.scenario.equals(kept.scenario)) {
-            all.add("its scenario text differs");
-        }
-        RunFolder.differ(all, "--set", kept.set, plan.set);
-        RunFolder.differ(all, "--seed", kept.seed, plan.seed);
-        RunFolder.differ(all, "--runs", kept.runs, plan.runs);
-        RunFolder.differ(all, "--architectures", kept.architectures, plan.architectures);
-        RunFolder.differ(all, "--full", kept.full, plan.full);
-        return all;
+        return keptPlan(folder).orElseThrow().inputs().origin();
     }
 
     /** Opens or creates the folder of a study. Throws if the folder holds a different one. */

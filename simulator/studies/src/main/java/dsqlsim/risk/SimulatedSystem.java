@@ -24,6 +24,7 @@ import dsqlsim.risk.EpisodeOutcome.LastingOutage;
 import dsqlsim.risk.JudgedFailure.FailureJudge;
 import dsqlsim.run.conclude.Trial;
 import dsqlsim.run.drive.ScenarioTimers;
+import dsqlsim.run.estimate.CopyDoubt;
 import dsqlsim.run.estimate.ShortRun;
 import dsqlsim.run.play.Options;
 import dsqlsim.run.scale.ScaleModel;
@@ -33,7 +34,6 @@ import dsqlsim.sensitivity.CauseReplay;
 import dsqlsim.service.Clusters;
 import dsqlsim.service.Order.ScheduledOrder;
 import dsqlsim.txn.Deadline.DeadlineKind;
-import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.workload.ArrivalsSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -170,12 +170,9 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
                 ? RunRequest.recovery(model)
                 : atDepth(RunRequest.episode(model, run.atFullLoad()));
         SimulatedEpisode scaled = simulate(run, request);
-        // The model saturates a little sooner than the real system. An outage without an end would dominate the year.
         LastingOutage lasting = scaled.outcome.lasting();
-        boolean doubtful = scaled.outcome.failingLoad()
-                || (lasting != null
-                        && (RecoveryPhase.SATURATION.is(lasting.phase())
-                                || RecoveryPhase.CONNECTION_STORM.is(lasting.phase())));
+        boolean doubtful = !CopyDoubt.ofDowntime(scaled.result.faults(), lasting == null ? null : lasting.phase())
+                .isEmpty();
         return doubtful && model.scalesLoad() ? simulate(run, request.atFullSize()) : scaled;
     }
 

@@ -1,10 +1,10 @@
 package dsqlsim.sensitivity;
 
 import dsqlsim.diagnosis.AssumedWaits;
+import dsqlsim.diagnosis.FaultCategory;
 import dsqlsim.evidence.CaseRunner;
 import dsqlsim.evidence.RunRequest;
 import dsqlsim.parallel.Tasks;
-import dsqlsim.render.narrative.Story;
 import dsqlsim.render.narrative.WorstOutage;
 import dsqlsim.render.study.ComparisonSummary;
 import dsqlsim.report.FaultResult;
@@ -17,6 +17,7 @@ import dsqlsim.report.WaitMargin;
 import dsqlsim.run.conclude.MeasuredOutage;
 import dsqlsim.run.conclude.Trial;
 import dsqlsim.run.conclude.Variation;
+import dsqlsim.run.estimate.CopyDoubt;
 import dsqlsim.run.play.Experiment;
 import dsqlsim.run.play.Options;
 import dsqlsim.run.scale.ScaleModel;
@@ -129,7 +130,7 @@ public final class RecoveryRanges {
     /** Returns the same recovery time in another run. */
     private MeasuredOutage outage(RunKey key, String faultId, RecoveryTime like) {
         for (FaultResult fault : runs.run(key)) {
-            if (fault.id().equals(faultId) && Story.wasRejected(fault)) {
+            if (fault.id().equals(faultId) && FaultCategory.wasRejected(fault)) {
                 return MeasuredOutage.of(like); // Earlier maintenance took so long that this one did not start.
             } else if (fault.id().equals(faultId)) {
                 return fault.rto().stream()
@@ -151,7 +152,7 @@ public final class RecoveryRanges {
         return ScaleModel.withSparseHeartbeats(real)
                 .map(sparse -> follow(sparse, itsSeed, request))
                 .filter(faults -> verdicts(faults).equals(realVerdicts))
-                .filter(faults -> faults.stream().noneMatch(Outages::isCloseCall))
+                .filter(faults -> CopyDoubt.ofSparseRun(faults).isEmpty())
                 .orElseGet(() -> follow(real, itsSeed, request));
     }
 
@@ -210,7 +211,7 @@ public final class RecoveryRanges {
     public static MeasuredOutage longest(List<FaultResult> faults) {
         MeasuredOutage longest = MeasuredOutage.NONE;
         for (FaultResult fault : faults) {
-            if (fault.rtoUnknown() != null && !Story.wasRejected(fault)) {
+            if (fault.rtoUnknown() != null && !FaultCategory.wasRejected(fault)) {
                 return MeasuredOutage.ENDLESS;
             }
             for (RecoveryTime time : fault.rto()) {

@@ -1,7 +1,7 @@
 package dsqlsim.sensitivity;
 
-import dsqlsim.evidence.InputLines;
 import dsqlsim.fault.Fault;
+import dsqlsim.refit.InputLines;
 import dsqlsim.render.narrative.WorstOutage;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OutageEvidence.DecidingWait;

@@ -1,7 +1,7 @@
 package dsqlsim.sensitivity;
 
 import dsqlsim.diagnosis.OutageCause;
-import dsqlsim.evidence.InputLines;
+import dsqlsim.refit.InputLines;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.ReplayedOutage;
 import dsqlsim.scenario.Scenario;

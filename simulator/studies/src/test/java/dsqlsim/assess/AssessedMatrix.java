@@ -36,10 +36,7 @@ public record AssessedMatrix(AssessmentResult result, List<AssessedRow> rows) {
                         .toList();
                 CellMeasurement worst = row.worst().measured();
                 rows.add(new AssessedRow(
-                        records.cell(row, trial -> "cell.yaml"),
-                        runs,
-                        worst.effect(),
-                        worst.evidence().loss()));
+                        records.cell(row, trial -> "cell.yaml"), runs, worst.effect(), worst.lossSentence()));
             }
         }
         List<MatrixCell> cells = rows.stream().map(AssessedRow::cell).toList();

@@ -165,7 +165,8 @@ class StudyTest {
         StudyFolder.open(folder, plan(2, 1));
         assertThat(StudyFolder.refusal(folder, plan(2, 1))).isEmpty();
         assertThat(StudyFolder.refusal(folder, plan(3, 4)).orElseThrow())
-                .isEqualTo("holds a different study: its seed is 1, not 4; its number of replications is 2, not 3");
+                .isEqualTo(
+                        "holds a different study: its seed is 1, not 4; its number of replications is 2, not 3. Use a new folder");
         assertThatThrownBy(() -> StudyFolder.open(folder, plan(2, 9)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("a different study");

@@ -1,7 +1,6 @@
 package dsqlsim.run.estimate;
 
 import dsqlsim.metric.Measures;
-import dsqlsim.report.Contention.TransactionAborts;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
@@ -11,41 +10,27 @@ import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.MeasuredRange;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunRole;
-import dsqlsim.report.SettledState;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
-import dsqlsim.run.conclude.RefusedConnections;
 import dsqlsim.run.conclude.Trial;
 import dsqlsim.run.scale.LatencyMargin;
-import dsqlsim.run.scale.LoadEstimate;
 import dsqlsim.run.scale.ScaleModel;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.vocabulary.ConnectionLimit;
-import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apache.commons.math3.util.FastMath;
 import org.jspecify.annotations.Nullable;
 
 /** Withholds each verdict of an estimate that the exact run could reverse. */
 public final class CloseCalls {
-    /** Failures form outages by chance from this part of the tolerated share on. */
-    private static final double NOTABLE_PART = 0.25;
-
-    /** A lost packet can stall requests for this long. A sample has too few packets to show that. */
-    private static final long RARE_STALL_NANOS = 400_000_000L;
-
-    private static final String BY_CHANCE = "the result depends on when a pool opens a connection";
-    private static final String FULL_POOL = "a pool is almost fully used";
 
     private static final String SKIPPED = "service changed between two samples";
 
@@ -82,14 +67,6 @@ public final class CloseCalls {
         this.measures = measures;
         this.weight = weight;
         this.ranges = new MetricRanges(limits, measures, weight, gaps);
-    }
-
-    /** Returns true if the exact run could reverse a copy's pass of its objectives. The caller has tested the copy's limits. */
-    public static boolean doubtsPass(CopyLimits limits, double weight) {
-        CloseCalls calls = new CloseCalls(limits, null, weight, SampleGaps.NONE, null);
-        calls.tests.put(Verdict.MET, Optional.empty());
-        calls.sample.faults().forEach(calls::withGaps);
-        return !calls.reasons.isEmpty();
     }
 
     RunResult judged() {
@@ -147,12 +124,10 @@ public final class CloseCalls {
             return gaps.whyNoPass();
         }
         if (!staysOpen(fault) && VerdictRules.limit(objective.rto(), ranges.downtime(fault)) == Verdict.UNKNOWN) {
-            return "the RTO is close to its limit";
+            return CopyDoubt.NEAR_LIMIT.clause();
         }
         String doubt = doubt(fault, sampled, objective.rto());
-        return doubt == null && !holds(sampled, other -> rtoVerdict(other, fault))
-                ? "the verdict depends on the pools and quotas of the smaller copy"
-                : doubt;
+        return doubt == null && !holds(sampled, other -> rtoVerdict(other, fault)) ? CopyDoubt.QUOTAS.clause() : doubt;
     }
 
     private String whyRpoCanDiffer(FaultResult fault, ObjectiveResult objective) {
@@ -217,12 +192,12 @@ public final class CloseCalls {
             return null;
         }
         if (verdict == Verdict.MISSED) {
-            if (requestSeconds(fault) <= limit && LongestOutage.downtimeSeconds(fault) > limit) {
-                return BY_CHANCE;
+            if (CopyDoubt.requestSeconds(fault) <= limit && LongestOutage.downtimeSeconds(fault) > limit) {
+                return CopyDoubt.NEW_CONNECTIONS.clause();
             }
             boolean overloaded = limits.poolUse() > MetricRanges.STEADY_ERROR;
             if (limits.hasAlmostFullPool() && !overloaded && !mostlyFailed(fault, limit)) {
-                return FULL_POOL;
+                return CopyDoubt.FULL_POOL.clause();
             }
             LongestOutage outage = LongestOutage.of(sample, fault);
             // The test of the limits covers pools and quotas, but not the servers of a copy.
@@ -232,37 +207,12 @@ public final class CloseCalls {
                     || overloaded
                     || ranges.statedSeconds(fault) > limit
                     || (outage.isQueue() ? tested : !outage.isContention());
-            return clear ? null : "queues or conflicts caused the outage";
+            return clear ? null : CopyDoubt.QUEUE.clause();
         }
-        if (limits.hasAlmostFullPool()) {
-            return FULL_POOL;
-        }
-
-        Optional<String> longer = limits.whyLonger(fault, limit);
-        if (longer.isPresent()) {
-            return longer.get();
-        }
-        double lasted = Objects.requireNonNullElse(fault.healed(), sample.run().simulated()) - fault.at();
-        if (sparesOpenConnections(fault)
-                && MetricRanges.downtime(lasted, lasted).most() > limit) {
-            return BY_CHANCE;
-        }
-        if (feelsRareStalls(scenario)) {
-            return "a rare stall can exceed a timeout or the latency margin";
-        }
-        if (failsOften(fault)) {
-            return "requests also fail outside the outages";
-        }
-        boolean uncovered = fault.objective() != null
-                && sample.faults().stream().anyMatch(each -> each.objective() == null && disturbs(each));
-        return uncovered ? "a fault without an objective may cause an outage" : null;
-    }
-
-    /** Returns true if a stall that a smaller load does not show can exceed a timeout or the latency margin. */
-    public static boolean feelsRareStalls(Scenario scenario) {
-        return LatencyMargin.strictestNanos(scenario) <= RARE_STALL_NANOS
-                || scenario.workloads().stream()
-                        .anyMatch(each -> Math.min(each.timeoutNanos(), each.deadlineNanos()) <= RARE_STALL_NANOS);
+        return CopyDoubt.ofPass(limits, fault, limit, this::disturbs).stream()
+                .findFirst()
+                .map(CopyDoubt::clause)
+                .orElse(null);
     }
 
     /** Returns true if most requests failed for longer than a limit. A pool that is slightly too small only delays most of them. */
@@ -272,49 +222,10 @@ public final class CloseCalls {
                 .anyMatch(each -> each != null && each.failed() > 0.5 && each.failed() * each.total() > limit);
     }
 
-    /** Returns the downtime of reads and writes; infinite if it has no end. */
-    public static double requestSeconds(FaultResult fault) {
-        return fault.rto().stream()
-                .filter(each -> !each.operation().equals("connect"))
-                .mapToDouble(each -> each.seconds() == null ? Double.POSITIVE_INFINITY : each.seconds())
-                .reduce(0, Math::max);
-    }
-
-    private boolean sparesOpenConnections(FaultResult fault) {
-        return scenario.faults().stream()
-                .anyMatch(each -> each.id().equals(fault.id()) && RefusedConnections.sparesOpen(scenario, each));
-    }
-
-    /** A rare type can have no failure in the sample, so its abort rate counts too. */
-    private boolean failsOften(FaultResult fault) {
-        Double required = fault.objective() == null ? null : fault.objective().served();
-        double notable = NOTABLE_PART
-                * (1 - Objects.requireNonNullElse(required, scenario.settings().number("measure.served-share")));
-        for (WorkloadSpec workload : scenario.workloads()) {
-            int attempts =
-                    Math.min(LoadEstimate.TIMELY_ATTEMPTS, workload.retry().attempts());
-            for (TransactionAborts type : sample.contention().transactions()) {
-                if (type.workload().equals(workload.name())
-                        && type.abortRate() != null
-                        && FastMath.pow(type.abortRate(), attempts) > notable) {
-                    return true;
-                }
-            }
-        }
-        SettledState state = fault.findings().settled();
-        // A later fault can end that period within the outage.
-        return state != null
-                && state.to() > fault.at() + fault.downtime().seconds()
-                && state.workloads().stream()
-                        .flatMap(each -> Stream.of(each.before(), each.after()))
-                        .anyMatch(each -> each.served() != null && 1 - each.served() > notable);
-    }
-
     private boolean disturbs(FaultResult fault) {
         double margin = LatencyMargin.strictestNanos(scenario) / 1e9;
         return !fault.rto().isEmpty()
-                && (measures == null
-                        || ranges.value("gave-up", List.of(), fault.id()) > 0
+                && (ranges.value("gave-up", List.of(), fault.id()) > 0
                         || ranges.value("latency.transaction.max", List.of(), fault.id()) > margin / 2);
     }
 
@@ -371,8 +282,9 @@ public final class CloseCalls {
                 || stated.metric().matches("rto|violations|rpo|lost|unavailable|overwritten")) {
             return null;
         }
-        if (sample.faults().stream().anyMatch(each -> sparesOpenConnections(each) || ranges.cacheExceedsMargin(each))) {
-            return BY_CHANCE;
+        if (sample.faults().stream()
+                .anyMatch(each -> limits.sparesOpenConnections(each) || ranges.cacheExceedsMargin(each))) {
+            return CopyDoubt.NEW_CONNECTIONS.clause();
         }
         if (!limits.isReal()
                 && stated.metric().startsWith("latency.")
@@ -380,7 +292,7 @@ public final class CloseCalls {
             return "slow requests can fail at the real load, and then have no latency";
         }
         return !limits.isReal() && limits.hasAlmostFullPool() && limits.poolUse() <= MetricRanges.STEADY_ERROR
-                ? FULL_POOL
+                ? CopyDoubt.FULL_POOL.clause()
                 : null;
     }
 

@@ -11,6 +11,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorkloadResult.LatencyStats;
 import dsqlsim.run.conclude.MeasuredOutage;
+import dsqlsim.run.conclude.RefusedConnections;
 import dsqlsim.run.conclude.Trial;
 import dsqlsim.run.scale.SmallerLoad;
 import dsqlsim.scenario.Scenario;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -48,22 +48,16 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
         this(copy, trial.result(), trial.quotas(), trial.away());
     }
 
-    /** Returns true if the run's pass counts. {@code passes} runs a scenario with the same seed, and is called at most once. */
-    public boolean passHolds(Predicate<Scenario> passes) {
-        boolean doubtful = result.faults().stream()
-                .anyMatch(each -> each.objective() != null
-                        && each.objective().rto() != null
-                        && whyLonger(each, each.objective().rto()).isPresent());
-        return !doubtful
-                && (isReal()
-                        || (!hasAlmostFullPool() && tighter().map(passes::test).orElse(true)));
+    boolean sparesOpenConnections(FaultResult fault) {
+        return copy.faults().stream()
+                .anyMatch(each -> each.id().equals(fault.id()) && RefusedConnections.sparesOpen(copy, each));
     }
 
     /**
      * Returns true if replacing all connections at the rate limit would exceed a limit. A copy has so few connections that a fault can
      * spare them, or that their refusals form no outage. So this holds even without downtime, unless the allowance was always ample.
      */
-    public boolean mayRefillTooSlowly(FaultResult fault, double limit) {
+    boolean mayRefillTooSlowly(FaultResult fault, double limit) {
         return quotas.burstWithStartUp() >= 1 / FACTOR
                 && fault.downtime().seconds()
                                 + quotas.connections() / copy.settings().number(RATE)
@@ -75,7 +69,7 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
      * it sustains itself, because the server then works for clients that have already retried. A copy has shorter waits, so it can escape
      * such a storm.
      */
-    public boolean isNearRetryStorm() {
+    boolean isNearRetryStorm() {
         return result.faults().stream()
                         .anyMatch(each ->
                                 each.objective() != null && each.objective().rto() != null)
@@ -104,36 +98,22 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
                         .sum();
     }
 
-    /** Returns the reason why the real load could exceed a limit that this copy meets, as a clause. */
-    Optional<String> whyLonger(FaultResult fault, double limit) {
-        if (isReal()) {
-            return Optional.empty();
-        }
-        if (joinedSeconds(fault) > limit) {
-            return Optional.of("the real load can join several outages");
-        }
-        if (lossySeconds(fault) > limit) {
-            return Optional.of("packet loss can stall more requests at the real load");
-        }
-        // Without a burst allowance, refusals continue until the pools are full. Chance decides whether they prolong
-        // the outage.
+    /** Without a burst allowance, refusals continue until the pools are full. Chance decides whether they prolong the outage. */
+    boolean exhaustsBurst(FaultResult fault, double limit) {
         double pools = copy.workloads().stream()
                 .mapToDouble(each -> each.connections().pool())
                 .sum();
         double seconds = fault.downtime().seconds();
-        boolean exhausted = quotas.burst() >= 1
+        return quotas.burst() >= 1
                 && seconds > 0
                 && seconds + pools / copy.settings().number(RATE) > limit;
-        return exhausted || mayRefillTooSlowly(fault, limit)
-                ? Optional.of("the pools refill at the connection rate limit")
-                : Optional.empty();
     }
 
     /**
      * Returns the longest downtime of a fault if neighbouring outages were measured as one; 0 if there are none.
      * At the real load, a few more failures can join outages that a copy counts separately.
      */
-    private double joinedSeconds(FaultResult fault) {
+    double joinedSeconds(FaultResult fault) {
         double longest = 0;
         double chain = 0;
         double end = Double.NEGATIVE_INFINITY;
@@ -156,18 +136,13 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
     }
 
     /** Returns the time for which a fault dropped packets in a smaller copy. Its few connections can escape an outage of that length. */
-    private double lossySeconds(FaultResult fault) {
+    double lossySeconds(FaultResult fault) {
         boolean lossy = copy.faults().stream()
                 .anyMatch(each -> each.id().equals(fault.id())
                         && FaultTraits.impairment(each.action())
                                 .filter(links -> links.loss() > 0)
                                 .isPresent());
         return lossy ? Objects.requireNonNullElse(fault.healed(), result.run().simulated()) - fault.at() : 0;
-    }
-
-    /** Returns true if the run's miss counts. {@code misses} is called at most once. */
-    public boolean missHolds(Predicate<Scenario> misses) {
-        return looser().map(misses::test).orElse(true);
     }
 
     /** Returns the copy with half of each quota that was at least half used; empty if none was. */

@@ -2,6 +2,7 @@ package dsqlsim.assess.matrix;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dsqlsim.evidence.ShareTest.RunSample;
+import dsqlsim.render.narrative.HarmText;
 import dsqlsim.report.AbortSample;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.TransactionType;
@@ -18,7 +19,6 @@ import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.conclude.MeasuredOutage;
-import dsqlsim.text.Figures;
 import java.util.List;
 import java.util.Map;
 
@@ -69,7 +69,6 @@ public record CellMeasurement(
      * @param cause the recovery phase that explains most of the outage; null if there is none
      * @param subject the contended row or saturated resource of that phase; null if there is none
      * @param outage the outage in sentences
-     * @param loss the data loss in sentences
      * @param unserved the share of the worst requests that were not served during the outage
      * @param timers the model parameters whose timers ended recovery phases, the longest phase first
      * @param errors the causes of all unsuccessful attempts
@@ -87,7 +86,6 @@ public record CellMeasurement(
             String cause,
             String subject,
             String outage,
-            String loss,
             double unserved,
             List<String> timers,
             List<String> errors,
@@ -102,32 +100,7 @@ public record CellMeasurement(
             double attempts,
             FailedWork failed,
             DecidingWait waitedFor,
-            RunDoubt importDoubt) {
-        /** Returns this evidence with the data at risk of all runs in place of that of one run. */
-        private RunEvidence withSpan(Double own, Double most) {
-            String text = loss.replace(" " + Figures.duration(own) + " of ", " " + Figures.duration(most) + " of ");
-            return new RunEvidence(
-                    cause,
-                    subject,
-                    outage,
-                    text,
-                    unserved,
-                    timers,
-                    errors,
-                    hotTables,
-                    failingByConflicts,
-                    partlyFailed,
-                    leaderChanged,
-                    undetected,
-                    alarmed,
-                    switched,
-                    usualP99,
-                    attempts,
-                    failed,
-                    waitedFor,
-                    importDoubt);
-        }
-    }
+            RunDoubt importDoubt) {}
 
     /**
      * The transactions that did not succeed.
@@ -230,12 +203,17 @@ public record CellMeasurement(
                                 : effect.detail()
                                         .withDataLoss(
                                                 new Extent(effect.dataLoss().kind(), rpo))),
-                evidence.withSpan(effect.rpo(), rpo),
+                evidence,
                 duration,
                 normal,
                 sample,
                 harm,
                 false);
+    }
+
+    /** Returns the data at risk in a sentence. The run must have an effect. */
+    public String lossSentence() {
+        return HarmText.dataAtRisk(harm, effect.rpo(), effect.detail().afterMistake());
     }
 
     /** Returns true if the database passed, and only the missing place of the application keeps the target from passing. */

@@ -8,12 +8,11 @@ import dsqlsim.diagnosis.ChanceQueueNote;
 import dsqlsim.diagnosis.DetectorNotes;
 import dsqlsim.diagnosis.OutageCause;
 import dsqlsim.evidence.FailureOutcome;
-import dsqlsim.evidence.InputLines;
 import dsqlsim.evidence.ShareTest.CauseKind;
 import dsqlsim.evidence.ShareTest.RunSample;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.RandomFaults;
-import dsqlsim.render.narrative.Story;
+import dsqlsim.refit.InputLines;
 import dsqlsim.render.summary.Rulings;
 import dsqlsim.report.AbortSample;
 import dsqlsim.report.AssessmentResult.FailureEffect;
@@ -30,7 +29,6 @@ import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OutageEvidence.DecidingWait;
-import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunDoubt;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.PhaseResult;
@@ -355,7 +353,6 @@ public final class MeasurementReader {
                 ChanceQueueNote.in(result)
                         .map(note -> (outage + " " + note).strip())
                         .orElse(outage),
-                loss(fault),
                 cause.unserved(),
                 downtime == null ? List.of() : List.copyOf(downtime.timers().values()),
                 List.copyOf(errors),
@@ -415,30 +412,6 @@ public final class MeasurementReader {
         }
         String value = InputLines.realValue(scenario, wait.setting(), wait.value());
         return new DecidingWait(wait.phase(), wait.condition(), wait.setting(), value);
-    }
-
-    /** Returns the data at risk in sentences. A run can have a reduced load, so only the cell counts the commits. */
-    private static String loss(FaultResult fault) {
-        Double span = dataAtRisk(fault);
-        if (span == null) {
-            return fault.leavesDamage()
-                    ? "The data is still damaged."
-                    : "All data is unavailable: no working copy is left.";
-        }
-        if (losesLaterWrites(fault)) {
-            return "The restore discards up to " + Figures.duration(span) + " of writes that followed the mistake,"
-                    + " because the application keeps writing to the damaged database.";
-        }
-        if (!fault.dataLoss().is(ExtentKind.MEASURED)) {
-            return fault.dataLoss().is(ExtentKind.UNTIL_REPAIR)
-                    ? "The data loss grows until the repair."
-                    : "The data loss is " + fault.dataLoss().text() + ", and was still growing.";
-        }
-        RpoExposure exposure = fault.findings().exposure();
-        if (exposure != null) {
-            return new RpoExposure(span, exposure.cause(), exposure.setting()).sentence();
-        }
-        return span == 0 ? Story.loss(fault) : "Up to " + Figures.duration(span) + " of commits can be lost.";
     }
 
     private static boolean mostlyConflicts(RunResult result) {

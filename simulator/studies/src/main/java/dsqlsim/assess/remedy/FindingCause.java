@@ -138,7 +138,7 @@ public record FindingCause(String kind, String title) {
             sentences.add(
                     worst.lacksBackup()
                             ? "All data can be lost."
-                            : worst.evidence().loss());
+                            : worst.trial().measured().lossSentence());
             sentences.add("The RPO objective is " + Figures.duration(trial.row().rpoSeconds()) + ".");
             return String.join(" ", sentences);
         }

@@ -118,7 +118,6 @@ class RealSettingTest {
                 null,
                 null,
                 "",
-                "",
                 1,
                 List.of(),
                 List.of("read-only"),

@@ -339,9 +339,12 @@ class EstimatedRunTest {
             Scenario copy = ScaleModel.of(real).apply(real, RunFidelity.SCALED);
             Trial trial = Runs.trial(copy, copy.topology().design(), 1, Options.STANDARD);
 
-            assertThat(new CopyLimits(copy, trial)
-                            .whyLonger(trial.result().faults().get(0), limit)
-                            .isPresent())
+            assertThat(CopyDoubt.ofPass(
+                                    new CopyLimits(copy, trial),
+                                    trial.result().faults().get(0),
+                                    limit,
+                                    _ -> false)
+                            .contains(CopyDoubt.PACKET_LOSS))
                     .isEqualTo(limit == 5);
         }
     }

@@ -1,4 +1,4 @@
-package dsqlsim.evidence;
+package dsqlsim.refit;
 
 import dsqlsim.ledger.Kind;
 import dsqlsim.ledger.Ledger;
