@@ -110,7 +110,7 @@ class ExploreFolderTest {
                 .isEqualTo(2);
         assertThat(printed).contains("exploration: its scenario text differs.");
         assertThat(explore(SYSTEM + " --seed 7")).isEqualTo(2);
-        assertThat(printed).contains("made with --objectives");
+        assertThat(printed).contains("use of --objectives is true");
     }
 
     @Test

@@ -28,11 +28,11 @@ public record FolderPlan(
         record FinishedByAnotherModel() implements FolderState {}
 
         /** The folder holds other work. {@code reason} follows the name of the folder in a message. */
-        record Refused(String reason) implements FolderState {}
+        record OtherWork(String reason) implements FolderState {}
 
         /** Returns the reason why the folder can neither be resumed nor read. */
         default Optional<String> refusal() {
-            return this instanceof Refused refused ? Optional.of(refused.reason) : Optional.empty();
+            return this instanceof OtherWork other ? Optional.of(other.reason) : Optional.empty();
         }
     }
 
@@ -65,7 +65,7 @@ public record FolderPlan(
                     + ". A study cannot mix two models or versions");
         }
         if (!differences.isEmpty()) {
-            return new FolderState.Refused(
+            return new FolderState.OtherWork(
                     "holds a different " + work + ": " + String.join("; ", differences) + ". Use a new folder");
         }
         return sameModel ? new FolderState.Resumable() : new FolderState.FinishedByAnotherModel();

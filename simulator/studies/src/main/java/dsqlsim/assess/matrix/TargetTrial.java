@@ -28,9 +28,9 @@ public record TargetTrial(
         TargetRun shown,
         CellMeasurement measured,
         RunShare share)
-        implements MeasuredRun {
+        implements AssessedRun {
     /** One run with its number, which selects its seed. */
-    public record TargetRun(int number, CellRun run, CellMeasurement measured) implements MeasuredRun {
+    public record TargetRun(int number, CellRun run, CellMeasurement measured) implements AssessedRun {
         @Override
         public RunFidelity fidelity() {
             return run.request().fidelity();

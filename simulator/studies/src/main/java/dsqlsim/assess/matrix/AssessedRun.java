@@ -6,7 +6,7 @@ import dsqlsim.report.FailureHarm;
 import dsqlsim.report.Verdict;
 
 /** A run of an assessment, or a target that one run stands for. */
-public sealed interface MeasuredRun extends CaseRun permits TargetTrial, TargetTrial.TargetRun {
+public sealed interface AssessedRun extends CaseRun permits TargetTrial, TargetTrial.TargetRun {
     CellMeasurement measured();
 
     @Override
