@@ -86,6 +86,24 @@ public final class ScaleCell {
         return cell.load(rate, "connections: {pool: " + pool + "}", mix.toArray(String[]::new));
     }
 
+    /**
+     * Returns a system whose writers also use a table of one to eight hot rows. Most have several shards, so that a commit reserves its
+     * rows. Every third one has enough reads for a smaller load. The first has two rows, and two regions.
+     */
+    public static ScaleCell withHotRows(int number) {
+        SplittableRandom random = new SplittableRandom(number);
+        String architecture = List.of(DSQL_REGIONS, DSQL, DSQL_REGIONS, DSQL, AURORA).get(number % 5);
+        ScaleCell cell = new ScaleCell("hot rows " + number, architecture, "instance", "rto: 30s");
+        if (!architecture.equals(AURORA)) {
+            cell.shards(number == 0 ? 2 : random.nextInt(1, 5));
+        }
+        int rows = number == 0 ? 2 : random.nextInt(1, 9);
+        int writes = number == 0 ? 30 : random.nextInt(10, 50);
+        int reads = number % 3 == 2 ? 600 : 1;
+        String hot = "{name: hot, weight: %s, steps: [{update: 'item(random(1, 2000000))'}, {update: 'account(random(1, %s))'}]}";
+        return cell.load(writes + reads, "connections: {pool: 200}", hot.formatted(writes, rows), READ.formatted(reads));
+    }
+
     private static boolean hasRegions(String architecture) {
         return List.of(DSQL_REGIONS, GLOBAL, LWW).contains(architecture);
     }

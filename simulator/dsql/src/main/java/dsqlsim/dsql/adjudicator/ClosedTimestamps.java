@@ -91,13 +91,17 @@ public final class ClosedTimestamps {
         }
     }
 
-    /** Somebody took a start timestamp: with continuous promises this leader promises it as soon as its clock allows. */
+    /** Closes a timestamp as soon as the clock allows. A scale model does so at the instant of the real heartbeat. */
     public void reaching(long start) {
         stir();
         if (!leader.serving() || floor >= start) {
             return;
         }
         long wait = start - (self.clock.earliest() + leader.lead());
+        if (config.sparseHeartbeats && config.realInterval > 0) {
+            wait = Math.max(1, wait);
+            wait += Math.floorMod(-(world.now() + wait), config.realInterval);
+        }
         if (wait <= 0) {
             promise();
         } else if (!promisesDue.contains(world.now() + wait)) {

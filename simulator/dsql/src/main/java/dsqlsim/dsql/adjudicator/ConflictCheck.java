@@ -88,9 +88,9 @@ final class ConflictCheck {
                 continue;
             }
             lookAtCommit(request, row, lastWriteOf(row));
-            lookAtReservation(request, reservations.on(row));
+            lookAtReservation(request, row, reservations.on(row));
             if (writes) {
-                lookAtReservation(request, reservations.readerOf(row, request.attempt()));
+                lookAtReservation(request, row, reservations.readerOf(row, request.attempt()));
             }
         }
     }
@@ -101,7 +101,7 @@ final class ConflictCheck {
             int row = keyShares[i];
             if (request.shardOf(row) == shard) {
                 lookAtCommit(request, row, tables.committed.locks.last(row));
-                lookAtReservation(request, reservations.lockerOf(row, request.attempt()));
+                lookAtReservation(request, row, reservations.lockerOf(row, request.attempt()));
             }
         }
     }
@@ -113,7 +113,7 @@ final class ConflictCheck {
             if (request.shardOf(row) == shard) {
                 long decided = tables.decidedKeyShares.last(row);
                 lookAtCommit(request, row, decided > request.start() ? decided : tables.committed.keyShares.last(row));
-                lookAtReservation(request, reservations.keySharerOf(row, request.attempt()));
+                lookAtReservation(request, row, reservations.keySharerOf(row, request.attempt()));
             }
         }
     }
@@ -133,10 +133,11 @@ final class ConflictCheck {
         }
     }
 
-    private void lookAtReservation(CommitRequest request, Reservation reservation) {
+    private void lookAtReservation(CommitRequest request, int row, Reservation reservation) {
         if (reservation == null || reservation.attempt == request.attempt() || found == Look.CONFLICT) {
             return;
         }
+        self.layout().contendedCommits.onMeeting(row, reservation);
         if (reservation.committedAt >= 0) {
             found = Look.UNDECIDED;
             decidedAfter = reservation.committedAt;

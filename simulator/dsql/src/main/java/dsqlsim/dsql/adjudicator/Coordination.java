@@ -140,6 +140,7 @@ final class Coordination {
         ballots.remove(m.attempt());
         Entry entry = leader.append(m, timestamp);
         certifier.noteCommitted(entry);
+        self.layout().contendedCommits.onCommit(m.request.claims(), timestamp);
         for (Adjudicator voter : ballot.voters) {
             goAhead(voter, m.attempt(), m.tryNumber, timestamp);
         }

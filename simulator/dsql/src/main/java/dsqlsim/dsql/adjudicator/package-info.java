@@ -20,7 +20,7 @@
  *       the request with the leader's {@code TermTables}. Their {@code CommittedClaims} are stored in {@code ConflictTable}s, and their
  *       {@code RecentClaims} name the winner. {@code ConflictRules} holds the invariants. {@code GivenVerdicts} answers resent requests.
  *   <li><b>Commits across shards.</b> {@code Coordination} collects the votes. Each voter keeps a {@code Reservation} in its
- *       {@code Reservations}, for the {@code ReservationTime}.
+ *       {@code Reservations}, for the {@code ReservationTime}. {@code ContendedCommits} keeps that time right in a scale model.
  *   <li><b>Shard splits.</b> {@code ChildSplit} is the new shard's side, and {@code ParentSplit} the parent's. {@code Ownership} restricts
  *       a leader to its own rows.
  * </ul>

@@ -61,7 +61,7 @@ public final class Config {
     public final long coveredBound;
     public long promiseInterval;
     public int promiseRelay;
-    private final long realInterval;
+    public final long realInterval;
     private final int realRelay;
 
     /** The interval between the closed timestamps of a scale model; 0 if it has the real one. */

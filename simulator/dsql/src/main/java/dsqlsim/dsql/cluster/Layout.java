@@ -5,6 +5,7 @@ import dsqlsim.architecture.Injections;
 import dsqlsim.collect.Divisor;
 import dsqlsim.dsql.adjudicator.Adjudicator;
 import dsqlsim.dsql.adjudicator.ClockLead;
+import dsqlsim.dsql.adjudicator.ContendedCommits;
 import dsqlsim.dsql.controlplane.ControlPlane;
 import dsqlsim.dsql.controlplane.MembershipMessages.Membership;
 import dsqlsim.dsql.crossbar.Crossbar;
@@ -79,6 +80,7 @@ public final class Layout {
 
     public final Entries entries = new Entries(this);
     public final ClockLead.LeadCoverage leadCoverage = new ClockLead.LeadCoverage();
+    public final ContendedCommits contendedCommits = new ContendedCommits(this);
     public final BulkCommits bulkCommits = new BulkCommits(this);
     /** Receives the work of leaders and storage, as the control plane does. */
     public ScalingController heat;

@@ -411,7 +411,7 @@ public final class LocalKnowledge {
 
     /**
      * With continuous promises leaders promise a start timestamp as soon as somebody takes it: the model's stand-in for promises that
-     * never pause, which would cost an event each.
+     * never pause, which would cost an event each. A scale model asks in the same way for a heartbeat that it would omit.
      */
     public void promiseReaching(long start) {
         for (Adjudicator[] shard : layout.adjudicators) {

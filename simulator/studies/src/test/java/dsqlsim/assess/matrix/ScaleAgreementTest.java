@@ -12,24 +12,32 @@ import static dsqlsim.assess.ScaleCell.SELF_MANAGED;
 import static dsqlsim.assess.ScaleCell.TAIL;
 import static dsqlsim.assess.ScaleCell.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dsqlsim.assess.ScaleCell;
 import dsqlsim.assess.advice.Assessments;
 import dsqlsim.evidence.ShareTest.RunSample;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.Verdict;
+import dsqlsim.run.Runs;
+import dsqlsim.run.play.Options;
 import dsqlsim.run.scale.RunFidelity;
 import dsqlsim.run.scale.ScaleModel;
+import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.Campaign;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the verdicts of the scale model with those at full size. The first cells aim at known weak spots, and the others are generated.
+ * Compares the verdicts and the contention of the scale model with those at full size. The first cells aim at known weak spots, and the others are generated.
  * {@code -Ddsqlsim.cells=0-19,57} selects cells by number, so that the campaign can run in parts.
  */
 @Tag("campaign")
@@ -165,6 +173,31 @@ class ScaleAgreementTest {
         }
         assertThat(falsePasses).isEmpty();
         assertThat(different).hasSizeLessThanOrEqualTo(numbers.size() / 20);
+    }
+
+    /** Both runs have one seed. The bounds leave room for three standard errors, because the runs diverge. */
+    @Test
+    void aFewHotRowsKeepTheirContention() {
+        SoftAssertions softly = new SoftAssertions();
+        for (int number : Campaign.seeds(Campaign.size(1, 15, 60))) {
+            Scenario real = Assessments.read(ScaleCell.withHotRows(number).text());
+            StateFigures full = normalState(real);
+            StateFigures model = normalState(ScaleModel.of(real).apply(real, RunFidelity.SCALED));
+            double attempts = (double) full.attempts();
+            double error = 3 * Math.sqrt(2 * Math.max(full.abortRate(), 1 / attempts) * (1 - full.abortRate()) / attempts);
+
+            softly.assertThat(model.abortRate()).as("aborts of system %d", number).isCloseTo(full.abortRate(), within(error));
+            softly.assertThat(model.commitP99())
+                    .as("commit p99 of system %d", number)
+                    .isCloseTo(full.commitP99(), withinPercentage(20));
+        }
+        softly.assertAll();
+    }
+
+    /** Returns the figures that an assessment reports. They refer to the real load. */
+    private static StateFigures normalState(Scenario scenario) {
+        RunResult result = Runs.run(scenario.exact(), scenario.topology().design(), 1, Options.STANDARD.withoutChecks());
+        return result.workloads().getFirst().periods().getLast().figures();
     }
 
     private static boolean passes(Verdict verdict) {
