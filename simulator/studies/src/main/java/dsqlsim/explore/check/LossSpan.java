@@ -6,6 +6,7 @@ import dsqlsim.fault.Action;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultTrait;
 import dsqlsim.fault.Partition;
+import dsqlsim.fault.Roles;
 import dsqlsim.fault.Target;
 import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ record LossSpan(Fault fault, long fromNanos, long toNanos) {
                     faults.stream().filter(each -> isActive(each, middle)).toList();
             if (active.size() == 1 && changes[i] - from >= SHORTEST_NANOS) {
                 Action action = active.get(0).action();
-                if (takesOneAway(action, severalRegions) || isolatesOnePlace(action, severalRegions)) {
+                if (takesOneAway(action, severalRegions) || isolatesOnePlace(action, severalRegions) || stopsLeaders(action)) {
                     spans.add(new LossSpan(active.get(0), from, changes[i]));
                 }
             }
@@ -55,6 +56,12 @@ record LossSpan(Fault fault, long fromNanos, long toNanos) {
     /** True if an action stops nodes of one failure domain only: a region if there are several, otherwise a zone. */
     static boolean takesOneAway(Action action, boolean severalRegions) {
         return FaultTrait.STOPS_NODES.holdsFor(action) && isOneDomain(action.targets(), severalRegions);
+    }
+
+    /** True if an action stops only leaders. Every shard then keeps its standbys and its journal. */
+    private static boolean stopsLeaders(Action action) {
+        return FaultTrait.STOPS_NODES.holdsFor(action)
+                && action.targets().stream().allMatch(each -> Roles.ADJUDICATOR_LEADER.equals(each.role()));
     }
 
     private static boolean isolatesOnePlace(Action action, boolean severalRegions) {

@@ -105,12 +105,23 @@ final class PartialServiceCheck {
             if (fault.atNanos() >= span.fromNanos()) {
                 faults.remove(i);
             } else if (fault.equals(span.fault())) {
+                if (begun > 1) {
+                    faults.add(firstRepetitions(faults.get(i), begun - 1));
+                }
                 faults.get(i).keySet().removeAll(List.of("for", "every", "count"));
                 faults.get(i).put("at", fault.atNanos() + (begun - 1) * fault.everyNanos() + "ns");
             } else if (begun < fault.count()) {
                 faults.get(i).put("count", String.valueOf(begun));
             }
         }
+    }
+
+    /** A defect may show only after an earlier recovery, so the control run keeps the repetitions before the span. */
+    private static Map<String, Object> firstRepetitions(Map<String, Object> fault, long count) {
+        Map<String, Object> first = new LinkedHashMap<>(fault);
+        first.put("id", "earlier-repetitions");
+        first.put("count", String.valueOf(count));
+        return first;
     }
 
     /** Empty if the run did not reach its end, or if the scenario is invalid without the parts that were removed. */

@@ -34,7 +34,9 @@ enum Bias {
     /** Clocks near either edge of their bounds, which are wide, while leaders change. */
     CLOCKS(4),
     /** Many minutes with the usual limits: little load, and faults that last for one to fifteen minutes. */
-    MINUTES(1);
+    MINUTES(1),
+    /** A {@link RepeatedRecovery}. It has no weight, because it needs a duration of its own, which a varied scenario cannot give it. */
+    REPEATS(0);
 
     private final int weight;
 
@@ -100,6 +102,11 @@ enum Bias {
                 || this == DARKNESS
                 || this == EVICTIONS
                 || this == RESENDS;
+    }
+
+    /** True if one fault lasts so long that clients must be served during it. */
+    boolean outlastsFailover() {
+        return this == LOSS || this == REPEATS;
     }
 
     /** True if most transactions touch several shards. */

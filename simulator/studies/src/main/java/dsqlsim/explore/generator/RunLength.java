@@ -25,6 +25,11 @@ public record RunLength(int seconds, int healedMs) {
         return afterMinutes ? 30_000 : multi ? 2_500 : 1_500;
     }
 
+    /** Returns the shortest run in which the system can come back from faults that have healed at a time. */
+    static RunLength after(int healedMs, boolean multi) {
+        return new RunLength(Math.ceilDiv(healedMs + comeBackMs(multi, false) + servedMs(multi, false), 1_000), healedMs);
+    }
+
     static RunLength drawn(KeyedRandom random, boolean multi, Bias bias) {
         boolean minutes = bias == Bias.MINUTES;
         List<Integer> choices =

@@ -57,10 +57,12 @@ public final class ScenarioGenerator {
     }
 
     private Draft anything(KeyedRandom random, int number) {
-        Bias drawn = Bias.drawn(random, request.bug());
+        boolean repeats = request.bug() == PlantedBug.NONE && RepeatedRecovery.isDue(number);
+        Bias drawn = repeats ? Bias.REPEATS : Bias.drawn(random, request.bug());
         Topology topology = topology(random.of("topology"), drawn);
         Bias bias = drawn.fits(topology.multiRegion()) ? drawn : Bias.NONE;
-        RunLength span = RunLength.drawn(random, topology.multiRegion(), bias);
+        RepeatedRecovery recovery = new RepeatedRecovery(random.of("repeated"), topology);
+        RunLength span = repeats ? recovery.length() : RunLength.drawn(random, topology.multiRegion(), bias);
         Draft draft = new Draft()
                 .put("dsqlsim", "1")
                 .put("name", "explored-" + number)
@@ -78,7 +80,7 @@ public final class ScenarioGenerator {
         FaultScope scope = new FaultScope(topology, List.of(WorkloadGenerator.FIRST));
         draft.put(
                 "faults",
-                new FaultGenerator(random.of("faults"), scope, request.budget(), span.healedMs(), bias).draw());
+                repeats ? recovery.faults() : new FaultGenerator(random.of("faults"), scope, request.budget(), span.healedMs(), bias).draw());
         draft.put("settings", SettingsGenerator.draw(random.of("settings"), topology, bias));
         if (request.bug() == PlantedBug.NONE) {
             honest(draft);
@@ -87,8 +89,10 @@ public final class ScenarioGenerator {
                 StepsGenerator.addTo(draft, random.of("steps"));
             }
             addLongRead(draft, random.of("long read"));
-            if (random.chance("splits", SplitGenerator.SHARE)) {
-                new SplitGenerator(draft, topology, request.budget(), span.healedMs()).add(random.of("splits"), bias);
+            SplitGenerator splits = new SplitGenerator(draft, topology, request.budget(), span.healedMs());
+            boolean repeatsSplits = repeats && recovery.addSplits(splits);
+            if (!repeatsSplits && random.chance("splits", SplitGenerator.SHARE)) {
+                splits.add(random.of("splits"), bias);
             }
         }
         return draft;

@@ -261,7 +261,7 @@ final class SettingsGenerator {
             settings.put("network.clients", random.pick("clients", "0ms", "10ms"));
             settings.put("network.connection-timeout", "1s");
         }
-        if (bias == Bias.LOSS && topology.multiRegion()) {
+        if (bias.outlastsFailover() && topology.multiRegion()) {
             settings.put("adjudicator.takeover-timeout", "1s");
         }
         if (bias == Bias.LEARNERS && random.chance("learns at once", 0.5)) {
@@ -271,6 +271,10 @@ final class SettingsGenerator {
             settings.put("membership.heartbeat", "50ms");
             settings.put("membership.detect", "500ms");
             settings.put("membership.stable-time", "500ms");
+        }
+        if (bias == Bias.REPEATS) { // Each rebuild ends before the next round.
+            settings.put("storage.replacement-time", random.pick("quick replacement", "100ms", "500ms"));
+            settings.put("storage.snapshot-age", random.pick("recent snapshot", "0ms", "1s"));
         }
         if (bias == Bias.MINUTES) {
             minutes();

@@ -63,8 +63,8 @@ public final class SplitGenerator {
             }
         }
         List<Growth> growths = growths(random.of("growths"), eager ? 1 : topology.partitions());
-        // These two biases are about one long fault, or about faults of minutes.
-        boolean aimed = bias != Bias.MINUTES && bias != Bias.LOSS && random.chance("aimed", 0.5);
+        // These biases are about one long fault, or about faults of minutes.
+        boolean aimed = bias != Bias.MINUTES && !bias.outlastsFailover() && random.chance("aimed", 0.5);
         if (aimed && budget == Budget.SURVIVABLE) {
             draft.list("faults").clear(); // Together with the aimed faults they would exceed the budget.
         }
@@ -73,6 +73,16 @@ public final class SplitGenerator {
         for (int i = 0; i < growths.size(); i++) {
             previousUs = Math.max(previousUs, timesUs.get(i)); // An operation may name what an earlier one creates.
             draft.list("operations").add(operation(growths.get(i), previousUs));
+        }
+    }
+
+    /** Orders splits at an interval. Each splits one of the first shards or partitions, or one that an earlier order created. */
+    void repeat(KeyedRandom random, GrowthKind kind, int firstMs, int everyMs, int count) {
+        timings(random.of("timings"));
+        int initial = kind == GrowthKind.SHARD ? topology.shards() : topology.partitions();
+        for (int i = 0; i < count; i++) {
+            Growth growth = new Growth(kind, random.of("order", i).between("source", 0, initial + i - 1), initial + i, "");
+            draft.list("operations").add(operation(growth, 1_000L * (firstMs + (long) i * everyMs)));
         }
     }
 

@@ -19,7 +19,7 @@ final class WorkloadGenerator {
     static List<Map<String, Object>> draw(KeyedRandom random, Topology topology, Bias bias) {
         int regions = topology.places().fullRegions();
         int count = topology.multiRegion()
-                ? random.between("count", bias == Bias.LOSS ? 2 : 1, regions)
+                ? random.between("count", bias.outlastsFailover() ? 2 : 1, regions)
                 : random.chance("second", 0.3) ? 2 : 1;
         Object keys = keys(random.of("keys"), topology, bias);
         List<Map<String, Object>> all = new ArrayList<>();
@@ -69,7 +69,7 @@ final class WorkloadGenerator {
                 "timeout",
                 random.chance("patient", bias == Bias.OVERTAKING || bias == Bias.RESENDS ? 0.8 : 0.3)
                         ? null
-                        : random.spread("timeout", bias == Bias.MINUTES ? 2_000 : bias == Bias.LOSS ? 500 : 100, 5_000)
+                        : random.spread("timeout", bias == Bias.MINUTES ? 2_000 : bias.outlastsFailover() ? 500 : 100, 5_000)
                                 + "ms");
         one.values().removeIf(each -> each == null);
         one.put("connections", Draft.entries("pool", random.spread("pool", 5, 60)));
