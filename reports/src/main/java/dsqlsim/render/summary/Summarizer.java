@@ -140,8 +140,7 @@ public final class Summarizer {
                                 .toList()));
         Optional<WorstOutage> outage =
                 WorstOutage.explained(result).filter(each -> each.cause().isPresent());
-        Optional<DecidingWait> wait =
-                outage.map(each -> OutageCause.waitOf(each.time())).filter(each -> each.setting() != null);
+        Optional<DecidingWait> wait = outage.flatMap(each -> OutageCause.establishedWait(result, each.time()));
         RunEffect effect = new RunEffect(
                 run.status(),
                 run.downtime(),

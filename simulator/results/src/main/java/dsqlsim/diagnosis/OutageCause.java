@@ -43,17 +43,28 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
         if (wait == null || wait.setting() == null || !cause.phase.is(wait.phase())) {
             return new OutageCause(cause.phase, cause.subject, cause.clause + PoolNotes.refusals(result, time));
         }
-        String shortage = result.workloads().stream()
-                .filter(each ->
-                        each.pool() != null && wait.setting().equals("workload." + each.name() + ".connections.pool"))
+        String shortage = withFullPool(result, wait)
                 .map(each -> PoolNotes.shortage(each.pool(), time.downtime().clients() > 0))
-                .findFirst()
                 .orElse("");
         String setting = confirmedSetting(time)
                 .map(each -> " (" + each + " = " + wait.value() + ")")
                 .orElse("");
         return new OutageCause(
                 cause.phase, cause.subject, cause.clause + setting + shortage + PoolNotes.refusals(result, time));
+    }
+
+    private static Optional<WorkloadResult> withFullPool(RunResult result, DecidingWait wait) {
+        return result.workloads().stream()
+                .filter(each ->
+                        each.pool() != null && wait.setting().equals("workload." + each.name() + ".connections.pool"))
+                .findFirst();
+    }
+
+    /** Returns the wait of an outage if a replay has confirmed its setting, or if the run has measured that its pool is too small. */
+    public static Optional<DecidingWait> establishedWait(RunResult result, RecoveryTime time) {
+        return Optional.ofNullable(waitOf(time))
+                .filter(each -> each.setting() != null)
+                .filter(each -> !each.replays().isEmpty() || withFullPool(result, each).isPresent());
     }
 
     /** Returns the wait of an outage; null without an outage, and in older files. */

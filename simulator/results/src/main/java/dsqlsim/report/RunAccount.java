@@ -40,8 +40,8 @@ public record RunAccount(
      * @param close true if a downtime is so near its objective that another seed can change the verdict
      * @param cause the recorded cause, as a clause; null without an outage
      * @param phase the longest phase with its length; null if none is recorded
-     * @param setting the setting that the outage waited for, which is only inferred unless {@code cause} names it; null if none is
-     *     recorded, as is its {@code value}
+     * @param setting the setting that the outage waited for, if a replay has confirmed it or it is a full pool; otherwise null,
+     *     as is its {@code value}
      * @param value the value of the setting in {@code setting}
      * @param assumed true if the value of the setting in {@code setting} is not published
      * @param misses a sentence with the cause of each missed objective
