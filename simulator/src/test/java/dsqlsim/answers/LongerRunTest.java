@@ -9,17 +9,23 @@ import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FailureHarm;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.testing.Campaign;
+import dsqlsim.vocabulary.WarningKind;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A longer run changes no settled figure. A figure is settled if the longer run serves every further request. */
+/** A longer run changes no settled figure. A figure is settled if the longer run serves every further request. The pass of a single fault never becomes a failure. */
 @Tag("slow")
 class LongerRunTest implements AnswerProperty {
+    /** The kinds of doubt that a longer run can end. */
+    private static final List<WarningKind> ENDED_BY_TIME =
+            List.of(WarningKind.UNFINISHED_OPERATION, WarningKind.PARTLY_TESTED_FAULT);
+
     @Test
     @Tag("campaign")
     void holds() throws Exception {
@@ -39,10 +45,10 @@ class LongerRunTest implements AnswerProperty {
         if (run.scenario.faults().size() == 1
                 && run.scenario.faults().get(0).count() == 1
                 && run.scenario.around().operations().isEmpty()) {
-            requireSameMisses(
-                    new LoggedRun(
-                            text, "duration=" + (run.scenario.faults().get(0).atNanos() / 1_000_000 + 1_800) + "ms"),
-                    run);
+            LoggedRun brief = new LoggedRun(
+                    text, "duration=" + (run.scenario.faults().get(0).atNanos() / 1_000_000 + 1_800) + "ms");
+            requireSameMisses(brief, run);
+            List.of(brief.result, shorter.result, usual).forEach(each -> requireLastingPasses(each, run.result));
         }
         if (cut.size() == 1 && run.result.faults().size() == 1) {
             requireLowerBound(cut.get(0).downtime(), run.result.faults().get(0).downtime());
@@ -58,6 +64,23 @@ class LongerRunTest implements AnswerProperty {
             var limit = longer.result.expectations().get(i);
             if (shorter.result.expectations().get(i).verdict() == Verdict.MISSED) {
                 assertThat(limit.verdict()).as(limit.text()).isEqualTo(Verdict.MISSED);
+            }
+        }
+    }
+
+    /** A pass claims that the recovery is over, so it must hold whatever the longer run still meets. */
+    private static void requireLastingPasses(RunResult shorter, RunResult longer) {
+        for (FaultResult fault : shorter.faults()) {
+            ObjectiveResult before = fault.objective();
+            ObjectiveResult after = longer.faults().stream()
+                    .filter(each -> each.id().equals(fault.id()))
+                    .findFirst()
+                    .orElseThrow()
+                    .objective();
+            if (before != null && before.verdict() == Verdict.MET) {
+                assertThat(after.verdict())
+                        .as("an objective that passes in %s s", shorter.run().simulated())
+                        .isNotEqualTo(Verdict.MISSED);
             }
         }
     }
@@ -85,7 +108,7 @@ class LongerRunTest implements AnswerProperty {
     private static boolean isTooShort(RunResult result, FaultResult fault) {
         return fault.findings().questions().threat().isPresent()
                 || result.doubts().stream()
-                        .anyMatch(each -> each.withheld() && each.step().contains("duration"));
+                        .anyMatch(each -> each.withheld() && ENDED_BY_TIME.stream().anyMatch(each::hasKind));
     }
 
     private static void requireSettled(FaultResult shorter, FaultResult longer, LoggedRun run, boolean tooShort) {

@@ -191,6 +191,6 @@ class ImportedAlarmsTest {
         InfrastructureRun run = imports(
                         "eu-west-1", "AWS/EC2 CPUUtilization Greater missing", false, "'type': 'HTTPS'", "Type: HTTPS")
                 .get(0);
-        assertThat(run.text()).contains("route53.interval: 30s").doesNotContain("settings are not set");
+        assertThat(run.text()).contains("route53.interval: 30s", "route53.failure-threshold: 3");
     }
 }

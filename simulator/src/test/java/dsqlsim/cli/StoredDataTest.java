@@ -405,7 +405,7 @@ class StoredDataTest {
         FileTime epoch = FileTime.fromMillis(0);
         Path index = Files.setLastModifiedTime(FOLDER.resolve("several/index.html"), epoch);
         assertThat(exitsWith("1", "run serverless.yaml refused.yaml --out several"))
-                .doesNotContain("no overview");
+                .contains("index.html");
         assertThat(Files.getLastModifiedTime(index)).isGreaterThan(epoch);
         assertThat(index).content().contains("frozen-serverless/report.html", "frozen-refused/report.html");
     }

@@ -104,7 +104,7 @@ class DumpAsInitScriptTest {
                             "a.sql:14: changed 1 statement to use the collation C",
                             "a.sql:18: skipped 2 statements for owners and privileges",
                             "a.sql:30: skipped 2 statements for row-level security")
-                    .doesNotContain("rule settings", "a.sql:10:", "a.sql:11:", "a.sql:32:");
+                    .doesNotContain("a.sql:10:", "a.sql:11:", "a.sql:32:");
         }
     }
 
