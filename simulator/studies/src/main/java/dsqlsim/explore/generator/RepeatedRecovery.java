@@ -18,6 +18,9 @@ final class RepeatedRecovery {
     /** A fault outlasts the time for its failover by this much, in which clients must be served. */
     private static final int SERVED_MS = 1_500;
 
+    /** A region that was away for a whole round needs about this much longer to catch up and to be readmitted. */
+    private static final int READMISSION_MS = 4_500;
+
     private static final int DISK_LOSS_MS = 10;
 
     private enum Mechanism {
@@ -33,6 +36,7 @@ final class RepeatedRecovery {
     private final Mechanism mechanism;
     private final int rounds;
     private final int lastsMs;
+    private final int readmissionMs;
     private final int everyMs;
 
     RepeatedRecovery(KeyedRandom random, Topology topology) {
@@ -48,7 +52,8 @@ final class RepeatedRecovery {
             case REBUILD -> DISK_LOSS_MS;
             case SPLIT -> 0;
         };
-        everyMs = lastsMs + comeBackMs + random.between("pause", 0, 1_000);
+        readmissionMs = mechanism == Mechanism.DOMAIN_LOSS && topology.multiRegion() ? READMISSION_MS : 0;
+        everyMs = lastsMs + comeBackMs + readmissionMs + random.between("pause", 0, 1_000);
     }
 
     /** Returns true for every tenth scenario. The first ones, which short searches rely on, have other biases. */
@@ -57,7 +62,7 @@ final class RepeatedRecovery {
     }
 
     RunLength length() {
-        return RunLength.after(FIRST_MS + (rounds - 1) * everyMs + lastsMs, topology.multiRegion());
+        return RunLength.after(FIRST_MS + (rounds - 1) * everyMs + lastsMs + readmissionMs, topology.multiRegion());
     }
 
     List<Map<String, Object>> faults() {

@@ -38,12 +38,12 @@ public final class ScenarioGenerator {
                 && random.chance("clients", ClientGenerator.SHARE)) {
             ClientGenerator.addTo(draft, random.of("clients"));
         }
-        if (request.base() == null
-                && request.bug() == PlantedBug.NONE
-                && random.chance("restores", RestoreGenerator.SHARE)) {
+        // A repeated recovery keeps its single fault, because further ones would end the check of each round.
+        boolean addsFaults = request.base() == null && request.bug() == PlantedBug.NONE && !repeats(number);
+        if (addsFaults && random.chance("restores", RestoreGenerator.SHARE)) {
             RestoreGenerator.addTo(draft, random.of("restores"));
         }
-        if (request.base() == null && request.bug() == PlantedBug.NONE) {
+        if (addsFaults) {
             RecoveryGenerator.addTo(draft, random.of("recoveries"), request.budget());
             ServiceGenerator.addTo(draft, random.of("service"));
         }
@@ -56,8 +56,12 @@ public final class ScenarioGenerator {
         return draft;
     }
 
+    private boolean repeats(int number) {
+        return request.dsql() && request.bug() == PlantedBug.NONE && RepeatedRecovery.isDue(number);
+    }
+
     private Draft anything(KeyedRandom random, int number) {
-        boolean repeats = request.bug() == PlantedBug.NONE && RepeatedRecovery.isDue(number);
+        boolean repeats = repeats(number);
         Bias drawn = repeats ? Bias.REPEATS : Bias.drawn(random, request.bug());
         Topology topology = topology(random.of("topology"), drawn);
         Bias bias = drawn.fits(topology.multiRegion()) ? drawn : Bias.NONE;

@@ -261,7 +261,7 @@ final class SettingsGenerator {
             settings.put("network.clients", random.pick("clients", "0ms", "10ms"));
             settings.put("network.connection-timeout", "1s");
         }
-        if (bias.outlastsFailover() && topology.multiRegion()) {
+        if (bias == Bias.LOSS && topology.multiRegion()) {
             settings.put("adjudicator.takeover-timeout", "1s");
         }
         if (bias == Bias.LEARNERS && random.chance("learns at once", 0.5)) {
@@ -272,9 +272,13 @@ final class SettingsGenerator {
             settings.put("membership.detect", "500ms");
             settings.put("membership.stable-time", "500ms");
         }
-        if (bias == Bias.REPEATS) { // Each rebuild ends before the next round.
+        if (bias == Bias.REPEATS) { // Each rebuild and readmission ends before the next round.
+            settings.put("journal.catch-up-rate", "x20");
             settings.put("storage.replacement-time", random.pick("quick replacement", "100ms", "500ms"));
             settings.put("storage.snapshot-age", random.pick("recent snapshot", "0ms", "1s"));
+        }
+        if (bias == Bias.REPEATS && topology.multiRegion()) { // A takeover would hide a missing eviction.
+            settings.put("adjudicator.takeover-timeout", random.pick("repeated takeover", "1s", "never", "never"));
         }
         if (bias == Bias.MINUTES) {
             minutes();

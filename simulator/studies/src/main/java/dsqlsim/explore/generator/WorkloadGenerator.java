@@ -73,7 +73,8 @@ final class WorkloadGenerator {
                                 + "ms");
         one.values().removeIf(each -> each == null);
         one.put("connections", Draft.entries("pool", random.spread("pool", 5, 60)));
-        if (topology.multiRegion() && random.chance("failover", 0.5)) {
+        // Only clients that stay in their region notice a missing readmission.
+        if (topology.multiRegion() && random.chance("failover", bias == Bias.REPEATS ? 0.2 : 0.5)) {
             List<String> others = new ArrayList<>(topology.places().fullRegionNames());
             others.remove(region);
             Collections.rotate(others, random.between("fails over first", 0, others.size() - 1));
