@@ -108,7 +108,8 @@ class LongerRunTest implements AnswerProperty {
     private static boolean isTooShort(RunResult result, FaultResult fault) {
         return fault.findings().questions().threat().isPresent()
                 || result.doubts().stream()
-                        .anyMatch(each -> each.withheld() && ENDED_BY_TIME.stream().anyMatch(each::hasKind));
+                        .anyMatch(each ->
+                                each.withheld() && ENDED_BY_TIME.stream().anyMatch(each::hasKind));
     }
 
     private static void requireSettled(FaultResult shorter, FaultResult longer, LoggedRun run, boolean tooShort) {

@@ -252,7 +252,8 @@ class NetworkPathsTest {
                 "aurora-global.repoint=30s");
 
         assertThat(run.result.warnings().toString()).contains("aurora-global.repoint");
-        assertThat(run.result.assumptions()).anyMatch(each -> each.id().equals("aurora-global.repoint") && each.overridden());
+        assertThat(run.result.assumptions())
+                .anyMatch(each -> each.id().equals("aurora-global.repoint") && each.overridden());
         assertThat(rto(run)).isBetween(30.0, 45.0);
         assertThat(run.result.faults().get(0).rto())
                 .anySatisfy(each -> assertThat(each.parts().get("repoint")).isCloseTo(30, within(1.0)));

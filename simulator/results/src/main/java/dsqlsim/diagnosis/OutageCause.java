@@ -64,7 +64,8 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
     public static Optional<DecidingWait> establishedWait(RunResult result, RecoveryTime time) {
         return Optional.ofNullable(waitOf(time))
                 .filter(each -> each.setting() != null)
-                .filter(each -> !each.replays().isEmpty() || withFullPool(result, each).isPresent());
+                .filter(each ->
+                        !each.replays().isEmpty() || withFullPool(result, each).isPresent());
     }
 
     /** Returns the wait of an outage; null without an outage, and in older files. */

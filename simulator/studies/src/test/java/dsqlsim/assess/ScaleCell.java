@@ -92,7 +92,8 @@ public final class ScaleCell {
      */
     public static ScaleCell withHotRows(int number) {
         SplittableRandom random = new SplittableRandom(number);
-        String architecture = List.of(DSQL_REGIONS, DSQL, DSQL_REGIONS, DSQL, AURORA).get(number % 5);
+        String architecture =
+                List.of(DSQL_REGIONS, DSQL, DSQL_REGIONS, DSQL, AURORA).get(number % 5);
         ScaleCell cell = new ScaleCell("hot rows " + number, architecture, "instance", "rto: 30s");
         if (!architecture.equals(AURORA)) {
             cell.shards(number == 0 ? 2 : random.nextInt(1, 5));
@@ -100,8 +101,10 @@ public final class ScaleCell {
         int rows = number == 0 ? 2 : random.nextInt(1, 9);
         int writes = number == 0 ? 30 : random.nextInt(10, 50);
         int reads = number % 3 == 2 ? 600 : 1;
-        String hot = "{name: hot, weight: %s, steps: [{update: 'item(random(1, 2000000))'}, {update: 'account(random(1, %s))'}]}";
-        return cell.load(writes + reads, "connections: {pool: 200}", hot.formatted(writes, rows), READ.formatted(reads));
+        String hot =
+                "{name: hot, weight: %s, steps: [{update: 'item(random(1, 2000000))'}, {update: 'account(random(1, %s))'}]}";
+        return cell.load(
+                writes + reads, "connections: {pool: 200}", hot.formatted(writes, rows), READ.formatted(reads));
     }
 
     private static boolean hasRegions(String architecture) {

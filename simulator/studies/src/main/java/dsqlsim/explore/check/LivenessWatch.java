@@ -254,7 +254,10 @@ public final class LivenessWatch implements Observer {
 
     /** True if nothing but one fault and its repetitions can have gone wrong. The reduced load of a control run is no fault. */
     boolean hasOneFault() {
-        return scenario.faults().stream().filter(each -> !ReducedLoadControlRun.isOne(each)).count() == 1;
+        return scenario.faults().stream()
+                        .filter(each -> !ReducedLoadControlRun.isOne(each))
+                        .count()
+                == 1;
     }
 
     /** One failure domain is gone for long, and nobody at all is served by the others. */

@@ -45,7 +45,9 @@ record LossSpan(Fault fault, long fromNanos, long toNanos) {
                     faults.stream().filter(each -> isActive(each, middle)).toList();
             if (active.size() == 1 && changes[i] - from >= SHORTEST_NANOS) {
                 Action action = active.get(0).action();
-                if (takesOneAway(action, severalRegions) || isolatesOnePlace(action, severalRegions) || stopsLeaders(action)) {
+                if (takesOneAway(action, severalRegions)
+                        || isolatesOnePlace(action, severalRegions)
+                        || stopsLeaders(action)) {
                     spans.add(new LossSpan(active.get(0), from, changes[i]));
                 }
             }

@@ -27,7 +27,8 @@ public record RunLength(int seconds, int healedMs) {
 
     /** Returns the shortest run in which the system can come back from faults that have healed at a time. */
     static RunLength after(int healedMs, boolean multi) {
-        return new RunLength(Math.ceilDiv(healedMs + comeBackMs(multi, false) + servedMs(multi, false), 1_000), healedMs);
+        return new RunLength(
+                Math.ceilDiv(healedMs + comeBackMs(multi, false) + servedMs(multi, false), 1_000), healedMs);
     }
 
     static RunLength drawn(KeyedRandom random, boolean multi, Bias bias) {

@@ -84,7 +84,10 @@ public final class ScenarioGenerator {
         FaultScope scope = new FaultScope(topology, List.of(WorkloadGenerator.FIRST));
         draft.put(
                 "faults",
-                repeats ? recovery.faults() : new FaultGenerator(random.of("faults"), scope, request.budget(), span.healedMs(), bias).draw());
+                repeats
+                        ? recovery.faults()
+                        : new FaultGenerator(random.of("faults"), scope, request.budget(), span.healedMs(), bias)
+                                .draw());
         draft.put("settings", SettingsGenerator.draw(random.of("settings"), topology, bias));
         if (request.bug() == PlantedBug.NONE) {
             honest(draft);

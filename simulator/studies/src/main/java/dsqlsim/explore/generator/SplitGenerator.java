@@ -81,7 +81,8 @@ public final class SplitGenerator {
         timings(random.of("timings"));
         int initial = kind == GrowthKind.SHARD ? topology.shards() : topology.partitions();
         for (int i = 0; i < count; i++) {
-            Growth growth = new Growth(kind, random.of("order", i).between("source", 0, initial + i - 1), initial + i, "");
+            Growth growth =
+                    new Growth(kind, random.of("order", i).between("source", 0, initial + i - 1), initial + i, "");
             draft.list("operations").add(operation(growth, 1_000L * (firstMs + (long) i * everyMs)));
         }
     }

@@ -69,7 +69,10 @@ final class WorkloadGenerator {
                 "timeout",
                 random.chance("patient", bias == Bias.OVERTAKING || bias == Bias.RESENDS ? 0.8 : 0.3)
                         ? null
-                        : random.spread("timeout", bias == Bias.MINUTES ? 2_000 : bias.outlastsFailover() ? 500 : 100, 5_000)
+                        : random.spread(
+                                        "timeout",
+                                        bias == Bias.MINUTES ? 2_000 : bias.outlastsFailover() ? 500 : 100,
+                                        5_000)
                                 + "ms");
         one.values().removeIf(each -> each == null);
         one.put("connections", Draft.entries("pool", random.spread("pool", 5, 60)));

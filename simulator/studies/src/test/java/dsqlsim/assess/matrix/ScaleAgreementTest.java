@@ -184,9 +184,12 @@ class ScaleAgreementTest {
             StateFigures full = normalState(real);
             StateFigures model = normalState(ScaleModel.of(real).apply(real, RunFidelity.SCALED));
             double attempts = (double) full.attempts();
-            double error = 3 * Math.sqrt(2 * Math.max(full.abortRate(), 1 / attempts) * (1 - full.abortRate()) / attempts);
+            double error =
+                    3 * Math.sqrt(2 * Math.max(full.abortRate(), 1 / attempts) * (1 - full.abortRate()) / attempts);
 
-            softly.assertThat(model.abortRate()).as("aborts of system %d", number).isCloseTo(full.abortRate(), within(error));
+            softly.assertThat(model.abortRate())
+                    .as("aborts of system %d", number)
+                    .isCloseTo(full.abortRate(), within(error));
             softly.assertThat(model.commitP99())
                     .as("commit p99 of system %d", number)
                     .isCloseTo(full.commitP99(), withinPercentage(20));
@@ -196,7 +199,8 @@ class ScaleAgreementTest {
 
     /** Returns the figures that an assessment reports. They refer to the real load. */
     private static StateFigures normalState(Scenario scenario) {
-        RunResult result = Runs.run(scenario.exact(), scenario.topology().design(), 1, Options.STANDARD.withoutChecks());
+        RunResult result =
+                Runs.run(scenario.exact(), scenario.topology().design(), 1, Options.STANDARD.withoutChecks());
         return result.workloads().getFirst().periods().getLast().figures();
     }
 
