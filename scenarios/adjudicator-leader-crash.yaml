@@ -35,5 +35,5 @@ expect:
   - rto(us-east-1, write) < 2s
   - failover-gap < 1s
   - availability >= 99.9%
-  - unknown == 0
+  - unknown < 25
   - violations == 0

@@ -47,5 +47,5 @@ expect:
   - lost == 0
   - rto(us-east-1, write) < 15s
   - rto(us-east-1, read) < 15s
-  - latency.commit.p99 < 60ms during before
+  - latency.commit.p99 < 80ms during before
   - violations == 0

@@ -114,7 +114,7 @@ public enum ReportFormat {
                             ? Words.capitalized(FigureOverRuns.statistic(result)) + ": "
                             : "")
                     + figures + "\n"
-                    + "- " + sure + reproduce(run.measured() != null, run.reproduce());
+                    + "- " + sure + reproduce(run.measured() != null, result.again());
         }
 
         /** The same of a comparison: the answer, the picture, loss, outage and cost of each design, and how sure that is. */

@@ -182,7 +182,7 @@ final class LabServer implements AutoCloseable {
         return switch (name) {
             case "gallery" -> LabEngine.gallery();
             case "check" -> LabEngine.check(path, text, original);
-            case "run" -> LabEngine.run(path, text, progress);
+            case "run" -> LabEngine.run(path, text, ALL_CORES, progress);
             case "ranges" -> LabEngine.ranges(path, text, ALL_CORES, progress);
             case "diff" -> LabEngine.diff(scenario(question.path("previous")), scenario(question), progress);
             case "compare" -> LabEngine.compare(path, text, ALL_CORES, progress);

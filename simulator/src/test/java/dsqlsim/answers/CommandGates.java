@@ -201,7 +201,7 @@ final class CommandGates {
     }
 
     private static void webRun(PlantedMiss miss, Path folder) throws Exception {
-        JsonNode answer = json(LabEngine.run("system.yaml", miss.text(), share -> {}));
+        JsonNode answer = json(LabEngine.run("system.yaml", miss.text(), Tasks.IN_TURN, share -> {}));
         assertFails(miss, passes(answer), answer.get("failures").toString());
     }
 

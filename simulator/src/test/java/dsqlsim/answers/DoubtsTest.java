@@ -7,6 +7,7 @@ import dsqlsim.cli.CommandAnswer;
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.kit.RunOutcome;
 import dsqlsim.lab.LabEngine;
+import dsqlsim.parallel.Tasks;
 import dsqlsim.render.summary.Gist;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.PassStatus;
@@ -84,7 +85,7 @@ class DoubtsTest {
         String step = Dsqlsim.yaml(text(name)).run().result().doubts().get(0).step();
 
         CommandAnswer answer = CommandAnswer.of(text(name), "run");
-        String web = LabEngine.run("system.yaml", text(name), share -> {});
+        String web = LabEngine.run("system.yaml", text(name), Tasks.IN_TURN, share -> {});
 
         assertThat(answer.badge()).isEqualTo(PassStatus.UNKNOWN);
         assertThat(answer.status()).isEqualTo(1);

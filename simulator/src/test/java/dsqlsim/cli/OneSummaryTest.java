@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.kit.RunOutcome;
 import dsqlsim.lab.LabEngine;
+import dsqlsim.parallel.Tasks;
 import dsqlsim.render.summary.Summarizer;
 import dsqlsim.render.summary.Summary;
-import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.sensitivity.CauseReplay;
 import java.io.IOException;
@@ -44,7 +44,7 @@ class OneSummaryTest {
     private JsonNode web;
 
     @Test
-    void ofAnOutageWithASettingWithoutEffect() throws IOException, InvalidScenario {
+    void ofAnOutageWithASettingWithoutEffect() throws Exception {
         Summary summary = statedEverywhere(REGIONS + """
                 faults: [{at: 8s, region-outage: us-east-2}]
                 settings: {rds.promotion-time: 150s}
@@ -54,14 +54,14 @@ class OneSummaryTest {
     }
 
     @Test
-    void ofAnOpenOutage() throws IOException, InvalidScenario {
+    void ofAnOpenOutage() throws Exception {
         Summary summary = statedEverywhere(REGIONS + "faults: [{at: 5s, for: 5s, partition: {isolate: [us-east-1]}}]");
         assertThat(summary.text()).contains("membership.stable-time");
         assertThat(web.at("/deciding/0").asString()).isEqualTo("membership.stable-time");
     }
 
     @Test
-    void ofReplicationsWithoutAFault() throws IOException, InvalidScenario {
+    void ofReplicationsWithoutAFault() throws Exception {
         Summary summary = statedEverywhere("""
                 duration: 5s
                 repeat: 2
@@ -72,7 +72,7 @@ class OneSummaryTest {
     }
 
     @Test
-    void ofAnEstimate() throws IOException, InvalidScenario {
+    void ofAnEstimate() throws Exception {
         Summary summary = statedEverywhere("""
                 duration: 5s
                 workload: [{arrivals: 5000/s, transactions: {writes: 1}, keys: {space: 1000000}}]
@@ -108,13 +108,13 @@ class OneSummaryTest {
     }
 
     /** Runs a failing scenario through each interface, checks their outputs, and returns the summary. */
-    private Summary statedEverywhere(String yaml) throws IOException, InvalidScenario {
+    private Summary statedEverywhere(String yaml) throws Exception {
         String text = "dsqlsim: 1\n" + yaml;
         String file = Files.writeString(folder.resolve("mine.yaml"), text).toString();
         Path html = folder.resolve("mine.html");
         StringWriter terminal = new StringWriter();
         new CommandLine(new RunCommand()).setOut(new PrintWriter(terminal)).execute(file, "--html", html.toString());
-        web = new ObjectMapper().readTree(LabEngine.run(file, text, share -> {}));
+        web = new ObjectMapper().readTree(LabEngine.run(file, text, Tasks.IN_TURN, share -> {}));
         RunOutcome outcome = Dsqlsim.scenario(file).run();
         Summary summary =
                 Summarizer.summaryOf(CauseReplay.test(outcome.result(), ScenarioReader.read(file, text, List.of())));

@@ -62,19 +62,19 @@ class LabEngineTest {
         JsonNode right = read(LabEngine.check("a.yaml", TEXT, TEXT));
         assertThat(right.get("ok").asBoolean()).isTrue();
         assertThat(right.get("problems")).isEmpty();
-        assertThatThrownBy(() -> LabEngine.run("a.yaml", TEXT + "x: 1\n", share -> {}))
+        assertThatThrownBy(() -> LabEngine.run("a.yaml", TEXT + "x: 1\n", Tasks.IN_TURN, share -> {}))
                 .isInstanceOf(InvalidScenario.class)
                 .hasMessageContaining("a.yaml:6:1");
     }
 
     @Test
-    void aRunIsThatOfTheCommandLine(@TempDir Path folder) throws InvalidScenario, IOException {
+    void aRunIsThatOfTheCommandLine(@TempDir Path folder) throws Exception {
         Path page = folder.resolve("report.html");
         String text = overridden(Library.bundled("clock-lie"), List.of("repeat=2", "duration=40s"));
         String file = Files.writeString(folder.resolve("mine.yaml"), text).toString();
         new CommandLine(new RunCommand()).execute(file, "--quiet", "--html", page.toString());
         List<Double> shares = new ArrayList<>();
-        JsonNode run = read(LabEngine.run(file, text, shares::add));
+        JsonNode run = read(LabEngine.run(file, text, Tasks.IN_TURN, shares::add));
         assertThat(run.get("report").asString()).isEqualTo(Files.readString(page));
         assertThat(run.get("report").asString()).contains(run.get("fingerprint").asString());
         assertThat(run.get("metrics")).isNotEmpty();
@@ -85,8 +85,8 @@ class LabEngineTest {
     }
 
     @Test
-    void aRunWithoutAFaultHasAnEmptyListOfRecoveries() throws InvalidScenario, JacksonException {
-        JsonNode run = read(LabEngine.run("a.yaml", TEXT, share -> {}));
+    void aRunWithoutAFaultHasAnEmptyListOfRecoveries() throws Exception {
+        JsonNode run = read(LabEngine.run("a.yaml", TEXT, Tasks.IN_TURN, share -> {}));
         assertThat(run.get("recoveries").isArray()).isTrue();
         assertThat(run.get("recoveries")).isEmpty();
     }

@@ -3,6 +3,7 @@ package dsqlsim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.parallel.Parallel;
+import dsqlsim.parallel.Tasks;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -48,7 +49,7 @@ class LabPlannedChangeTest {
     @Test
     @Tag("slow")
     void aRunExplainsAMistakeThatIsNotRestored() throws Exception {
-        JsonNode run = json(LabEngine.run("a.yaml", text("{at: 10s, bad-write: {}}"), share -> {}));
+        JsonNode run = json(LabEngine.run("a.yaml", text("{at: 10s, bad-write: {}}"), Tasks.IN_TURN, share -> {}));
 
         assertThat(run.get("restores").get(0).asString()).startsWith("Recovery from bad-write-1");
     }

@@ -1,6 +1,7 @@
 package dsqlsim.render.junit;
 
 import dsqlsim.render.narrative.Story;
+import dsqlsim.render.summary.ConfirmationReport;
 import dsqlsim.render.summary.Gist;
 import dsqlsim.render.summary.Summarizer;
 import dsqlsim.render.summary.Summary;
@@ -12,6 +13,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
+import dsqlsim.report.StatedLimit.LimitForm;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
 import dsqlsim.text.Figures;
@@ -117,16 +119,24 @@ public final class JUnitReport {
         String story = (unverified == null ? "" : "Not verified: " + unverified + ". ") + Story.loss(fault) + " "
                 + String.join(" ", Story.recovery(result, fault));
         if (objective.rto() != null) {
-            cases.add(half(fault, "RTO", objective.rto(), VerdictRules.rtoVerdict(objective), story));
+            cases.add(half(fault, "RTO", objective.rto(), VerdictRules.rtoVerdict(objective), seeds(result, fault, LimitForm.RTO) + story));
         }
         if (objective.rpo() != null) {
             String growing = fault.findings().questions().whyLossCanGrow();
             String loss = unverified == null && growing != null && VerdictRules.rpoVerdict(objective) == Verdict.UNKNOWN
                     ? "Not verified: " + growing + ". " + story
                     : story;
-            cases.add(half(fault, "RPO", objective.rpo(), VerdictRules.rpoVerdict(objective), loss));
+            cases.add(half(fault, "RPO", objective.rpo(), VerdictRules.rpoVerdict(objective), seeds(result, fault, LimitForm.RPO) + loss));
         }
         return cases;
+    }
+
+    /** Returns the sentences that precede the story of a run whose pass further seeds reversed; otherwise empty. */
+    private static String seeds(RunResult result, FaultResult fault, LimitForm half) {
+        return new ConfirmationReport(result)
+                .reason(half, List.of(fault))
+                .map(each -> each + ". With seed " + result.run().seed() + ", which passed: ")
+                .orElse("");
     }
 
     private static JUnitCase half(FaultResult fault, String what, Double allowed, Verdict verdict, String story) {
@@ -193,7 +203,7 @@ public final class JUnitReport {
         if (result.run().measured() != null) {
             properties.put("measured", "true");
         }
-        properties.put("reproduce", result.run().reproduce());
+        properties.put("reproduce", result.again());
         return properties;
     }
 

@@ -27,7 +27,7 @@ public final class VerdictDoubt {
                     ? ""
                     : " Only the exact run can decide, because " + Words.listed(estimate.closeCalls()) + ".";
         }
-        String luck = result.replications().count() < RUNS ? luck(result) : "";
+        String luck = result.replications().count() < RUNS && result.confirmation() == null ? luck(result) : "";
         return luck + assumed(result);
     }
 

@@ -65,7 +65,7 @@ public final class AnswerPicture {
         cards();
         Gist.certainty(result).ifPresent(sure -> poster.paragraph("ink", sure, CARDS + CARD_HEIGHT + 26, 15, 2));
         RunSummary run = result.run();
-        poster.foot(run.measured() != null, "dsqlsim " + run.version() + ". Reproduce: " + run.reproduce());
+        poster.foot(run.measured() != null, "dsqlsim " + run.version() + ". Reproduce: " + result.again());
     }
 
     // ---- over time: a row for the users of each region

@@ -197,6 +197,7 @@ public final class RunReport {
         summary.cause().forEach(each -> blocks.add(new ReportText(Tone.STRONG, "Cause").then(Tone.PLAIN, each)));
         WorstOutage.explained(result)
                 .filter(worst -> PhaseFigures.total(worst.time()) > 0
+                        && (result.confirmation() == null || result.confirmation().worst() == null)
                         && !worst.fault().kind().equals("delete"))
                 .ifPresent(worst -> blocks.add(breakdown(worst)));
         return blocks;
@@ -487,7 +488,7 @@ public final class RunReport {
         }
         blocks.add(new ReportText(same).only(FULL));
         blocks.add(new ReportText(Tone.SOFT, identity));
-        blocks.add(new CommandToRepeat(run.reproduce()));
+        blocks.add(new CommandToRepeat(result.again()));
         blocks.add(new ReportText(Tone.SOFT, size).only(FULL));
         return new Section("again", "Reproduce", blocks);
     }

@@ -15,6 +15,7 @@ import dsqlsim.render.summary.StateReport;
 import dsqlsim.report.CaseFindings;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.Comparison.ComparisonRow;
+import dsqlsim.report.Confirmation;
 import dsqlsim.report.Degradation;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
@@ -368,7 +369,7 @@ public final class ComparisonColumns {
         return design.verdict() == Verdict.MET
                 && found.run() != null
                 && found.run().effect().close()
-                && (found.share() == null ? comparison.repeat() : found.share().runs()) < StudySummary.CONFIRMING_RUNS;
+                && (found.share() == null ? comparison.repeat() : found.share().runs()) < Confirmation.ENOUGH_RUNS;
     }
 
     /** Red marks a missed objective; without objectives, it marks harm. */

@@ -12,6 +12,7 @@ import dsqlsim.render.document.TableOf;
 import dsqlsim.render.summary.ExpectationTable;
 import dsqlsim.render.summary.IntervalTable;
 import dsqlsim.render.summary.SharedLines;
+import dsqlsim.report.Confirmation;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunAccount;
@@ -254,7 +255,7 @@ final class RunRows {
         return new ReportText(
                 Tone.UNSURE,
                 "Close: the downtime is near its objective, so another seed can fail. Check with --repeat "
-                        + StudySummary.CONFIRMING_RUNS + ".");
+                        + Confirmation.ENOUGH_RUNS + ".");
     }
 
     private <T> void effects(TableOf<T> table, Function<T, RunAccount> account) {

@@ -14,6 +14,8 @@ import dsqlsim.render.document.ComposedReport.Section;
 import dsqlsim.render.document.ReportTable;
 import dsqlsim.render.document.TableOf;
 import dsqlsim.report.AbortSample;
+import dsqlsim.report.Confirmation.ConfirmedLimit;
+import dsqlsim.report.ConfirmationText;
 import dsqlsim.report.DuplicateCommits;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.Extent;
@@ -160,6 +162,7 @@ public final class SweepReport {
                 List.of(
                         report.effects(),
                         report.table(),
+                        report.seeds(),
                         report.metrics(),
                         report.differences(),
                         report.ofGrid(report.rows.workloads()),
@@ -348,7 +351,8 @@ public final class SweepReport {
     }
 
     private static boolean isClose(Point point) {
-        return point.summary().passesClosely();
+        return point.summary().passesClosely()
+                && (point.confirmation() == null || point.confirmation().endedEarly());
     }
 
     /** An older folder has no sample sizes, so only the size of a change counts there. */
@@ -506,9 +510,28 @@ public final class SweepReport {
     /** Names the run behind a verdict, if the run with the longest outage has a better one. */
     private static String otherRun(Point point) {
         StudySummary all = point.summary();
-        return all.worst() == null || all.worst().effect().status() == all.status()
+        boolean further = point.confirmation() != null && point.confirmation().worst() != null;
+        return !further && (all.worst() == null || all.worst().effect().status() == all.status())
                 ? ""
                 : " (with --seed " + all.seed() + ")";
+    }
+
+    /** Returns the range of each confirmed limit at each point. */
+    private Section seeds() {
+        record SeedRow(Point point, ConfirmedLimit limit) {}
+        List<SeedRow> all = first(sweep.points()).stream()
+                .filter(point -> point.confirmation() != null)
+                .flatMap(point -> point.confirmation().limits().stream().map(limit -> new SeedRow(point, limit)))
+                .toList();
+        ReportTable table = new TableOf<>(all)
+                .name(titles(), each -> label(each.point))
+                .name("Limit", each -> ConfirmationText.name(each.limit.limit()))
+                .figure("Seeds that miss", each -> each.limit.missed() + " of " + each.limit.runs())
+                .prose("Range", each -> ConfirmationText.range(each.limit))
+                .table("Further seeds")
+                .asRecords()
+                .atMost(2 * DRAWN_SHOWN);
+        return new Section("seeds", "Further seeds", all.isEmpty() ? List.of() : List.of(table));
     }
 
     private void addVerdicts(TableOf<Point> table) {

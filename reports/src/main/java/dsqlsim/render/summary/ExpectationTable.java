@@ -9,6 +9,7 @@ import dsqlsim.report.ExpectationDoubt;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.StatedLimit;
 import dsqlsim.report.Verdict;
 import dsqlsim.text.Figures;
 import dsqlsim.words.Tone;
@@ -77,6 +78,7 @@ public final class ExpectationTable {
             String start = value(of) + ", ";
             parts.add(found(of).startsWith(start) ? found(of).substring(start.length()) : found(of));
         }
+        parts.add(new ConfirmationReport(result).range(StatedLimit.expectation(of.text())));
         String text = of.text().toLowerCase(Locale.ROOT).replace('_', '-');
         parts.add(meaning(text.replaceFirst("(latency\\.[a-z]+|[a-z-]+).*", "$1")));
         if (text.matches(POOLED)) {

@@ -12,6 +12,7 @@ import dsqlsim.render.narrative.RunAsWritten;
 import dsqlsim.render.narrative.Story;
 import dsqlsim.render.narrative.VerdictDoubt;
 import dsqlsim.render.narrative.WorstOutage;
+import dsqlsim.report.Confirmation.ConfirmedLimit;
 import dsqlsim.report.Downtime;
 import dsqlsim.report.FaultDetail.FailingLoad;
 import dsqlsim.report.FaultResult;
@@ -60,6 +61,20 @@ public final class Gist {
 
     /** Begins with the worst event, such as {@code Writes in us-east-1 were unavailable for 4.14 s. No data was lost.} */
     public static String of(RunResult result) {
+        ConfirmationReport seeds = new ConfirmationReport(result);
+        Optional<ConfirmedLimit> reversed = seeds.reversed();
+        if (reversed.isPresent()) {
+            return seeds.headline(reversed.get(), outcome(result));
+        }
+        boolean untested = WorstOutage.hadNoEffect(result, result.faults())
+                && DataLoss.of(result, result.faults()).isNone();
+        return outcome(result)
+                + seeds.tolerance()
+                + (untested ? "" : RunCaveats.of(result) + VerdictDoubt.sentence(result));
+    }
+
+    /** Returns what happened in a run, without the doubts about its verdict. */
+    public static String outcome(RunResult result) {
         DataLoss loss = DataLoss.of(result, result.faults());
         boolean untested = WorstOutage.hadNoEffect(result, result.faults()) && loss.isNone();
         List<HeadlinePart> outages = result.faults().isEmpty() || untested ? List.of() : outages(result);
@@ -88,8 +103,7 @@ public final class Gist {
                         .sorted(Comparator.comparing(HeadlinePart::harm))
                         .map(each -> each.text().strip())
                         .filter(each -> !each.isEmpty())
-                        .collect(Collectors.joining(" "))
-                + (untested ? "" : RunCaveats.of(result) + VerdictDoubt.sentence(result));
+                        .collect(Collectors.joining(" "));
     }
 
     private static Harm harmWithoutFault(RunResult result) {

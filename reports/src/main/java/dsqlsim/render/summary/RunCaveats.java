@@ -134,6 +134,7 @@ final class RunCaveats {
                 .map(each -> " The peers raced to evict each other, and " + each.subject() + " was evicted"
                         + FigureOverRuns.firstRun(result) + "."
                         + (FigureOverRuns.isRepeated(result)
+                                        || result.confirmation() != null
                                         || decidingDoubt(result).isPresent()
                                 ? ""
                                 : " Chance decides that: to test both outcomes, add --repeat 20."))

@@ -19,6 +19,7 @@ import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.ServiceReturn;
 import dsqlsim.report.StateRank;
+import dsqlsim.report.StatedLimit.LimitForm;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
 import dsqlsim.report.WorkloadResult;
@@ -110,8 +111,11 @@ public final class RunFigures {
         Headline marked = DecidingTimers.ofPause(result, faults)
                 .map(each -> noting(plain, each.remark()))
                 .orElse(plain);
-        Headline rto = range(faults).map(each -> noting(marked, each)).orElse(marked);
-        Headline rpo = rpo(group == null ? "RPO (data loss)" : "RPO (" + group + " faults)", faults);
+        ConfirmationReport seeds = new ConfirmationReport(result);
+        Headline rto = noting(noting(marked, seeds.range(LimitForm.RTO, faults)), range(faults).orElse(""));
+        Headline rpo = noting(
+                rpo(group == null ? "RPO (data loss)" : "RPO (" + group + " faults)", faults),
+                seeds.range(LimitForm.RPO, faults));
         ObjectiveResult objective = objective(faults);
         return objective == null
                 ? List.of(rto, rpo)
@@ -155,8 +159,8 @@ public final class RunFigures {
     }
 
     private static Headline noting(Headline figure, String remark) {
-        return new Headline(
-                figure.label(), figure.definition(), figure.value(), figure.note() + "; " + remark, figure.tone());
+        String note = figure.note() + (figure.note().isEmpty() || remark.isEmpty() ? "" : "; ") + remark;
+        return new Headline(figure.label(), figure.definition(), figure.value(), note, figure.tone());
     }
 
     /** Returns a line for each objective that is missed, or else for each that is not verified. */
@@ -168,17 +172,21 @@ public final class RunFigures {
             DataLoss loss = DataLoss.of(result, faults);
             String atRisk = loss.exposure() == null ? "" : " in this run, but " + loss.atRisk();
             Headline shown = figures.get(0);
+            ConfirmationReport seeds = new ConfirmationReport(result);
+            Optional<String> rtoSeeds = seeds.reason(LimitForm.RTO, faults);
+            Optional<String> rpoSeeds = seeds.reason(LimitForm.RPO, faults);
             String judged = rto("", faults).value();
             addFailure(
                     lines,
                     shown,
-                    judged.equals(shown.value()) ? "" : "; the worst fault's own RTO is " + judged,
+                    rtoSeeds.map(each -> ", but " + each)
+                            .orElse(judged.equals(shown.value()) ? "" : "; the worst fault's own RTO is " + judged),
                     faults.stream().map(each -> each.findings().whyUnverifiedBriefly()),
                     missed);
             Stream<String> lossReasons = faults.stream()
                     .map(FaultResult::findings)
                     .flatMap(each -> Stream.of(each.questions().whyLossCanGrow(), each.whyUnverifiedBriefly()));
-            addFailure(lines, figures.get(1), atRisk, lossReasons, missed);
+            addFailure(lines, figures.get(1), rpoSeeds.map(each -> ", but " + each).orElse(atRisk), lossReasons, missed);
         });
         return lines;
     }

@@ -104,7 +104,7 @@ public final class Summarizer {
                 StateTable.states(result),
                 IntervalTable.text(result),
                 timeline,
-                WorstOutage.explained(result).map(each -> cause(each, timers)).orElse(List.of()),
+                cause(timers),
                 timers.ofPauses(),
                 findings(),
                 assumed(timeline, timers),
@@ -200,7 +200,7 @@ public final class Summarizer {
         String statistic = FigureOverRuns.statistic(result);
         return result.scenario().name() + " on " + DatabaseName.of(result) + " ("
                 + (estimate == null ? result.run().origin() : estimate.label())
-                + (statistic.isEmpty() ? "" : ", " + statistic) + ")";
+                + (statistic.isEmpty() ? "" : ", " + statistic) + new ConfirmationReport(result).basis() + ")";
     }
 
     private String missingObjective() {
@@ -397,6 +397,7 @@ public final class Summarizer {
                 .filter(each -> result.replications().summary().status() == RunStatus.PASS)
                 .map(each -> Figures.count(result.replications().count()))
                 .ifPresent(all -> measures.add(judged("Runs", "", all + " of " + all, "", Verdict.MET)));
+        new ConfirmationReport(result).seeds().ifPresent(measures::add);
         requirements.forEach(each ->
                 measures.add(judged("Requirement", "", "", each.name(), each.isMet() ? Verdict.MET : Verdict.MISSED)));
         return measures;
@@ -428,6 +429,17 @@ public final class Summarizer {
     private static String causes(WorstOutage outage) {
         return Words.listed(
                 outage.causes().stream().map(PeriodTitle::described).distinct().toList());
+    }
+
+    /** After a failed confirmation, the cause is that of the worst seed. */
+    private List<String> cause(DecidingTimers timers) {
+        return new ConfirmationReport(result)
+                .worst()
+                .map(run -> Stream.ofNullable(run.cause())
+                        .map(each -> "With seed " + run.seed() + ": " + each)
+                        .toList())
+                .or(() -> WorstOutage.explained(result).map(each -> cause(each, timers)))
+                .orElse(List.of());
     }
 
     private List<String> cause(WorstOutage outage, DecidingTimers timers) {

@@ -13,10 +13,13 @@ import dsqlsim.render.narrative.WorstOutage;
 import dsqlsim.render.text.TerminalReport;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.StatedLimit.LimitForm;
 import dsqlsim.report.SummaryLine;
 import dsqlsim.words.Tone;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lays out a summary for the terminal. It leaves out only the end of a long list of stated keys. */
 public final class SummaryScreen {
@@ -85,7 +88,11 @@ public final class SummaryScreen {
                 && summary.downtime() != null
                 && (summary.downtime().seconds() > 0
                         || WorstOutage.isUnknown(result.faults().get(0)));
-        String range = new RunFigures(result).range(result.faults()).orElse("");
+        String range = Stream.of(
+                        new ConfirmationReport(result).range(LimitForm.RTO, result.faults()),
+                        new RunFigures(result).range(result.faults()).orElse(""))
+                .filter(each -> !each.isEmpty())
+                .collect(Collectors.joining("; "));
         return summary.measures().stream()
                 .map(each -> named && each.definition().equals("rto")
                         ? new Headline(

@@ -104,6 +104,7 @@ public final class VerdictReasons {
                 .filter(Objects::nonNull)
                 .forEach(reasons::add);
         OutageWithoutFault.failure(result).ifPresent(reasons::add);
+        new ConfirmationReport(result).uncovered().ifPresent(reasons::add);
         return reasons;
     }
 

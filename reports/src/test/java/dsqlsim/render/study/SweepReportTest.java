@@ -92,9 +92,9 @@ class SweepReportTest {
                 "open",
                 List.of(
                         new SweepResult.Point(
-                                Map.of("membership.detect", "1500ms"), 1, 0, 0, 0, List.of(rpo), List.of(), 1, null),
+                                Map.of("membership.detect", "1500ms"), 1, 0, 0, 0, List.of(rpo), List.of(), 1, null, null),
                         new SweepResult.Point(
-                                Map.of("membership.detect", "3s"), 1, 0, 0, 0, List.of(rpo), List.of(), 0, null)));
+                                Map.of("membership.detect", "3s"), 1, 0, 0, 0, List.of(rpo), List.of(), 0, null, null)));
 
         assertThat(page(sweep, Map.of("rpo", "s"), List.of("rpo")))
                 .contains("rpo goes from at least 4 s to 4 s", ">\u2265</text>");
@@ -146,6 +146,6 @@ class SweepReportTest {
                 mean,
                 new Interval(mean, mean),
                 List.of(mean, mean));
-        return new SweepResult.Point(values, 2, 0, 0, 0, List.of(rto), List.of(), 0, null);
+        return new SweepResult.Point(values, 2, 0, 0, 0, List.of(rto), List.of(), 0, null, null);
     }
 }

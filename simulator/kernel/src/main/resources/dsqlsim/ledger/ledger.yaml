@@ -2605,9 +2605,15 @@ measure.served-share:
   plausible: 90% to 99.9%
 
 measure.pass-share:
-  note: Share of a failure's runs that must meet the objective for a PASS of assess, compare, decide or risk. A lower share needs fewer runs. The runs are a sample, so 95% proves a share of 85%.
+  note: Share of a failure's runs that must meet the objective for a PASS of assess, compare, decide or risk. A lower share needs fewer runs. The runs are a sample, so 95% proves a share of 85%. The confirmation of a run requires at least 95%.
   choice: 95%, 99%, 90%, 75%
   inferred: a common threshold for error-rate alarms
+
+measure.confirm-budget:
+  note: Simulated events that the further seeds of one run, sweep or comparison may use to confirm a pass.
+  number: 50000000
+  plausible: 1000000 to 10000000000
+  inferred: about a minute of CPU time
 
 measure.scale-model:
   note: With 'off', assess, compare, decide and risk simulate every run at the real load. The option --full does the same.

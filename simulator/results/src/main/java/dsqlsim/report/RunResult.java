@@ -44,6 +44,7 @@ import java.util.Optional;
  * @param cost the monthly cost by item; left out if it cannot be estimated
  * @param doubts the reasons why a pass of replication 0 may be wrong; each is also among the warnings. Left out if there is none.
  * @param baseline the answer of {@code --baseline}, which {@code verdict} does not include; null (and left out) without that option
+ * @param confirmation the test of the pass with further seeds; left out if none was needed, and up to 0.13.0
  */
 @JsonPropertyOrder({
     "dsqlsim-result",
@@ -51,6 +52,7 @@ import java.util.Optional;
     "run",
     "verdict",
     "baseline",
+    "confirmation",
     "metrics",
     "workloads",
     "regions",
@@ -101,7 +103,8 @@ public record RunResult(
         @JsonInclude(JsonInclude.Include.NON_NULL) Contention contention,
         @JsonInclude(JsonInclude.Include.NON_NULL) ScalingResult scaling,
         @JsonInclude(JsonInclude.Include.NON_NULL) BaselineOutcome baseline,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RunDoubt> doubts) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RunDoubt> doubts,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Confirmation confirmation) {
     /** The version of the result file that this program writes. */
     public static final int FORMAT = 1;
 
@@ -131,6 +134,19 @@ public record RunResult(
     /** Returns the answer of {@code run --baseline}; empty if the run had no baseline. */
     public Optional<BaselineAnswer> baselineAnswer() {
         return Optional.ofNullable(baseline).map(BaselineOutcome::answer);
+    }
+
+    /** Returns the command that shows the verdict in one run: that of the worst seed after a failed confirmation. */
+    public String again() {
+        String command = run.reproduce();
+        String seed = "--seed " + run.seed();
+        int at = command.lastIndexOf(seed);
+        if (confirmation == null || confirmation.worst() == null || at < 0) {
+            return command;
+        }
+        Confirmation.WorstSeed worst = confirmation.worst();
+        return command.substring(0, at) + "--seed " + worst.seed() + command.substring(at + seed.length())
+                + worst.durationOption();
     }
 
     /** Returns a builder that holds every component of this record. */

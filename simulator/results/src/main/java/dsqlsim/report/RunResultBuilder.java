@@ -44,6 +44,7 @@ public final class RunResultBuilder {
     private ScalingResult scaling;
     private BaselineOutcome baseline;
     private List<RunDoubt> doubts = List.of();
+    private Confirmation confirmation;
 
     RunResultBuilder() {}
 
@@ -74,6 +75,12 @@ public final class RunResultBuilder {
         scaling = original.scaling();
         baseline = original.baseline();
         doubts = original.doubts();
+        confirmation = original.confirmation();
+    }
+
+    public RunResultBuilder confirmation(Confirmation value) {
+        confirmation = value;
+        return this;
     }
 
     public RunResultBuilder format(int value) {
@@ -257,6 +264,7 @@ public final class RunResultBuilder {
                 contention,
                 scaling,
                 baseline,
-                doubts);
+                doubts,
+                confirmation);
     }
 }

@@ -72,7 +72,6 @@ public record StudySummary(
     /** A report shows at most this many points, and only these store their worst run. */
     public static final int POINTS_SHOWN = 500;
 
-    public static final int CONFIRMING_RUNS = 20;
 
     /**
      * The facts that only the first run gives. Its expectations and the abort rates of its states cover all runs of a point.
@@ -167,7 +166,9 @@ public record StudySummary(
         FirstRun first =
                 new FirstRun(states, of.warnings(), of.run().estimate(), attemptsByPart(of), of.expectations());
         if (of.replications().summary() != null) {
-            return of.replications().summary().with(first);
+            StudySummary stated = of.replications().summary();
+            return (of.confirmation() == null ? stated : new ConfirmedVerdicts(of.confirmation()).in(stated))
+                    .with(first);
         }
         long seed = of.run().seed();
         StudySummary one = of(seed, of.faults(), of.workloads(), of.expectations(), of.safety(), of.metrics());
@@ -361,6 +362,13 @@ public record StudySummary(
                 worst);
     }
 
+    /** Returns this summary with a status that further evidence gave to all its runs. */
+    StudySummary withStatus(RunStatus judged, long itsSeed, String why) {
+        return new StudySummary(
+                judged, runs, runs, null, itsSeed, why, null, downtime, dataAtRisk, rto, rpo, cost, attempts, first, close,
+                duplicates, worst);
+    }
+
     public StudySummary withWorst(RunAccount run) {
         return new StudySummary(
                 status,
@@ -433,7 +441,7 @@ public record StudySummary(
 
     /** Returns true for a PASS that is near its objective, and has too few runs to show that other seeds pass too. */
     public boolean passesClosely() {
-        return status == RunStatus.PASS && close && runs < CONFIRMING_RUNS;
+        return status == RunStatus.PASS && close && runs < Confirmation.ENOUGH_RUNS;
     }
 
     public PassStatus badge() {

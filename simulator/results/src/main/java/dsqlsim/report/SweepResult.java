@@ -96,6 +96,7 @@ public record SweepResult(
      * @param differences the differences of the shown metrics from the first point; left out at that point, and in a sampled study
      * @param openLosses replications that ended before their data loss was final; left out when there is none
      * @param summary the status and the worst measures of its runs
+     * @param confirmation the test of its pass with further seeds, which the status includes; left out if none was made
      */
     public record Point(
             @JsonProperty(required = true) Map<String, String> values,
@@ -109,7 +110,8 @@ public record SweepResult(
             @JsonProperty("open-losses") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
             int openLosses,
 
-            @JsonInclude(JsonInclude.Include.NON_NULL) StudySummary summary) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) StudySummary summary,
+            @JsonInclude(JsonInclude.Include.NON_NULL) Confirmation confirmation) {
         private static final Pattern LOSS_METRIC = Pattern.compile("(rpo|overwritten)( during .*)?");
 
         public Point {

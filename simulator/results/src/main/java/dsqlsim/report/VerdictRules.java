@@ -63,7 +63,7 @@ public final class VerdictRules {
                 limit(stated.rpo(), evidence.rpo()));
     }
 
-    private static ObjectiveResult withVerdicts(ObjectiveResult of, Verdict rto, Verdict rpo) {
+    static ObjectiveResult withVerdicts(ObjectiveResult of, Verdict rto, Verdict rpo) {
         Verdict both = Objects.requireNonNullElse(worst(rto, rpo), Verdict.MET);
         return new ObjectiveResult(of.rto(), of.rpo(), of.within(), both, rto, rpo, of.served());
     }
@@ -238,13 +238,16 @@ public final class VerdictRules {
 
     /** Judges all objectives of a run. If the scenario has objectives, an outage or a data loss that none covers is a miss. */
     public static Verdict objectives(List<FaultResult> faults, List<WorkloadResult> workloads) {
-        boolean uncovered = faults.stream().anyMatch(each -> each.unjudged() != null)
+        return hasUncoveredHarm(faults, workloads)
+                ? Verdict.MISSED
+                : worst(worst(faults, VerdictRules::rtoVerdict), worst(faults, VerdictRules::rpoVerdict));
+    }
+
+    static boolean hasUncoveredHarm(List<FaultResult> faults, List<WorkloadResult> workloads) {
+        return faults.stream().anyMatch(each -> each.unjudged() != null)
                 || workloads.stream()
                         .map(WorkloadResult::outageWithoutFault)
                         .anyMatch(each -> each != null && each.unjudged() != null);
-        return uncovered
-                ? Verdict.MISSED
-                : worst(worst(faults, VerdictRules::rtoVerdict), worst(faults, VerdictRules::rpoVerdict));
     }
 
     private static Verdict expectations(List<ExpectationResult> expectations) {
@@ -278,6 +281,9 @@ public final class VerdictRules {
     /** The stored verdict has the last word, because it also covers findings of later replications that the result does not list. */
     public static Verdict verdict(RunResult result) {
         Verdict listed = worst(expectations(result.expectations()), objectives(result.faults(), result.workloads()));
+        if (result.confirmation() != null && result.confirmation().verdict() != Verdict.MET) {
+            listed = worst(listed, result.confirmation().verdict());
+        }
         return switch (result.verdict()) {
             case MET -> listed == null ? null : Verdict.MET;
             case MISSED -> listed == Verdict.UNKNOWN ? Verdict.UNKNOWN : Verdict.MISSED;

@@ -29,6 +29,7 @@ final class ClientMetrics {
                                 "success after retries: share of transactions that succeeded within their deadline",
                                 Tally::availability)
                         .bounded(part -> part.tally().availabilityRange())
+                        .sampled(BadSamples::ofAvailability)
                         .better(Better.HIGHER)
                         .compared("success after retries", Topic.AVAILABILITY),
                 Metric.of(
@@ -46,6 +47,7 @@ final class ClientMetrics {
                                 "aborted attempts / (committed + aborted attempts); also of one transaction, as abort-rate(shop/payment)",
                                 part -> aborts(part).rate())
                         .by(Argument.REGION_OR_WORKLOAD)
+                        .sampled(BadSamples::ofAborts)
                         .compared("abort rate", Topic.CONFLICTS),
                 Metric.of(
                                 "aborts-on",
@@ -159,6 +161,7 @@ final class ClientMetrics {
                             description + ", " + statistic,
                             part -> series.apply(part).statistic(statistic, part.measures.tail))
                     .bounded(part -> withOpenWaits(series.apply(part), statistic, part.measures.tail))
+                    .sampled((part, limit) -> BadSamples.ofPercentile(part, series.apply(part), statistic, limit))
                     .by(arguments)
                     .better(chance ? Better.NEITHER : Better.LOWER));
         }

@@ -132,6 +132,11 @@ public final class Measures {
         return ClientMetrics.aborts(part).sample().map(AbortSample::interval);
     }
 
+    /** Returns the samples that count against a limit on a metric; empty without samples, and unless it is a share or a percentile. */
+    public Optional<BadSamples> badSamples(String metric, List<String> arguments, String phase, double limit) {
+        return metric(metric).badSamples(part(arguments, phase), limit);
+    }
+
     /** Returns these measures with other percentiles. With the factor 2, p99 stands for p98. */
     public Measures withTails(double factor) {
         Measures other = new Measures(recorder, safety, cost);

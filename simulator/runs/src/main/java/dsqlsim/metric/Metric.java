@@ -3,6 +3,8 @@ package dsqlsim.metric;
 import dsqlsim.report.MeasuredRange;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -15,6 +17,8 @@ public final class Metric {
     private final String description;
     private final Function<RunPart, Double> value;
     private Function<RunPart, MeasuredRange> bounds = part -> null;
+    private BiFunction<RunPart, Double, Optional<BadSamples>> badSamples = (_, _) -> Optional.empty();
+    private boolean countedByChecks;
     private List<Argument> arguments = List.of();
     private Restriction restriction = Restriction.ANY;
     private Better better = Better.LOWER;
@@ -59,6 +63,26 @@ public final class Metric {
     Metric bounded(Function<RunPart, MeasuredRange> range) {
         bounds = range;
         return this;
+    }
+
+    /** Marks a share or a percentile. The function finds the samples that count against a limit, and is empty without samples. */
+    Metric sampled(BiFunction<RunPart, Double, Optional<BadSamples>> againstLimit) {
+        badSamples = againstLimit;
+        return this;
+    }
+
+    Optional<BadSamples> badSamples(RunPart part, double limit) {
+        return badSamples.apply(part, limit);
+    }
+
+    Metric countedByChecks() {
+        countedByChecks = true;
+        return this;
+    }
+
+    /** Returns true for a count of anomalies that only a run with safety checks has. */
+    public boolean isCountedByChecks() {
+        return countedByChecks;
     }
 
     /** Returns the values that the run leaves possible; null without a sample. */

@@ -127,6 +127,7 @@ final class SystemMetrics {
         // The check discards old versions, so it can miss some that a very old read skipped.
         return Metric.of(name, unit, description, ofRun)
                 .restrictedTo(Restriction.NONE)
+                .countedByChecks()
                 .bounded(part -> part.measures
                         .check("linearizable-reads")
                         .filter(found -> found.verdict() == SafetyVerdict.UNKNOWN

@@ -35,6 +35,7 @@ public final class ScenarioBuilder {
     private List<ClockSpec> clocks = List.of();
     private long stopAttempts;
     private int repeat = 1;
+    private boolean oneRun;
     private Precision precision;
     private SweepSpec sweep;
     private List<FailureRate> risk = List.of();
@@ -65,6 +66,7 @@ public final class ScenarioBuilder {
         clocks = original.clocks();
         stopAttempts = original.stopAttempts();
         repeat = original.repeat();
+        oneRun = original.oneRun();
         precision = original.precision();
         sweep = original.sweep();
         risk = original.risk();
@@ -165,6 +167,11 @@ public final class ScenarioBuilder {
         return this;
     }
 
+    public ScenarioBuilder oneRun(boolean value) {
+        oneRun = value;
+        return this;
+    }
+
     public ScenarioBuilder precision(Precision value) {
         precision = value;
         return this;
@@ -225,6 +232,7 @@ public final class ScenarioBuilder {
                 clocks,
                 stopAttempts,
                 repeat,
+                oneRun,
                 precision,
                 sweep,
                 risk,

@@ -149,7 +149,7 @@ public final class ShareTest {
     private @Nullable Verdict verdict;
 
     /** Examines runs in order, up to the first boundary. Only a decisive run ends the test before {@code minRuns}. */
-    ShareTest(double required, int minRuns, List<RunSample> samples) {
+    public ShareTest(double required, int minRuns, List<RunSample> samples) {
         this.required = required;
         this.tolerated = 1 - required;
         examine(minRuns, samples);
@@ -220,8 +220,8 @@ public final class ShareTest {
         return verdict != null || (runs > 0 && !judged);
     }
 
-    @Nullable
-    Verdict verdict() {
+    /** Returns null while more runs are needed. */
+    public @Nullable Verdict verdict() {
         return verdict;
     }
 
@@ -269,7 +269,8 @@ public final class ShareTest {
         return (int) Math.round(MAX_TOLERATED_MISSES / tolerated);
     }
 
-    private int runsToPass() {
+    /** Returns the number of runs at which the test passes if no further run misses or comes close. */
+    public int runsToPass() {
         if (!close) {
             return (int) Math.max(
                     1, Math.ceil(FastMath.log(CLEAR_RISK) / FastMath.log(Math.max(0, 1 - 4 * tolerated))));

@@ -143,7 +143,7 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
                         ? BuildFolder.commandFor(tried.command(), tried.file())
                         : BuildFolder.commandFor("run", tried.text()),
                 miss,
-                true);
+                null);
     }
 
     /** Saves a miss at once, because a job can time out while it shrinks or is explained. */

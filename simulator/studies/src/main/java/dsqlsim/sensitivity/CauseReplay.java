@@ -46,6 +46,9 @@ public final class CauseReplay {
      */
     public static RunResult test(
             RunResult result, Scenario scenario, Function<Scenario, Optional<Scenario>> adaptation, Tasks tasks) {
+        if (result.confirmation() != null && result.confirmation().worst() != null) {
+            return result; // The report has the cause of the worst seed.
+        }
         RunEstimate estimate = result.run().estimate();
         Options options = Options.STANDARD.withoutChecks();
         if (estimate == null || estimate.isWhole()) {

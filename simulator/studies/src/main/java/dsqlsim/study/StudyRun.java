@@ -1,5 +1,6 @@
 package dsqlsim.study;
 
+import dsqlsim.confirm.ConfirmedRun;
 import dsqlsim.diagnosis.SettledText;
 import dsqlsim.render.summary.Summarizer;
 import dsqlsim.report.ExpectationResult;
@@ -41,6 +42,7 @@ public record StudyRun(int point, int replication, long seed, List<RunFinding> f
 
     static final String RPO = " rpo";
     static final String SUMMARY = "summary";
+    static final String LIMITS = "limits";
     static final String SETTLED = "settled ";
     static final String STATE = "state ";
     static final String DOUBT = "doubt ";
@@ -89,6 +91,10 @@ public record StudyRun(int point, int replication, long seed, List<RunFinding> f
         }
         if (replication < Replications.SAMPLES_MAX) {
             trial.settledStates().forEach((fault, state) -> all.add(text(SETTLED + fault, SettledText.of(state))));
+        }
+        boolean read = plan.vary().isEmpty() ? replication < ConfirmedRun.RUNS_READ : SweepConfirmation.appliesTo(plan);
+        if (read && !trial.limits().readings().isEmpty()) {
+            all.add(text(LIMITS, ResultJson.line(trial.limits())));
         }
         all.add(text(SUMMARY, ResultJson.line(summary(replication, trial))));
         return new StudyRun(point, replication, trial.seed(), all);

@@ -9,6 +9,7 @@ import dsqlsim.report.RunStatus;
 import dsqlsim.report.SettledState;
 import dsqlsim.report.StudySummary;
 import dsqlsim.report.Verdict;
+import dsqlsim.run.conclude.RunLimits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -124,6 +125,17 @@ final class StudyRuns {
                 all.put(fault, new ArrayList<>(List.of(ResultJson.readLine(table.found(row), SettledState.class))));
             } else if (name.startsWith(StudyRun.SETTLED) && table.replication(row) > 0 && all.containsKey(fault)) {
                 all.get(fault).add(SettledText.read(all.get(fault).get(0), table.found(row)));
+            }
+        });
+        return all;
+    }
+
+    /** Returns the limits of a point's first runs, in their order. A run without a limit on harm has no entry. */
+    List<RunLimits> limits(int point) throws IOException {
+        List<RunLimits> all = new ArrayList<>();
+        rows(point, (table, row) -> {
+            if (table.metric(row).equals(StudyRun.LIMITS)) {
+                all.add(ResultJson.readLine(table.found(row), RunLimits.class));
             }
         });
         return all;

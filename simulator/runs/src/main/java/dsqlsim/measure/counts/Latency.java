@@ -102,6 +102,11 @@ public final class Latency {
         return count;
     }
 
+    /** Returns the number of times up to a limit, at 3 significant digits. */
+    public long countUpTo(long nanos) {
+        return histogram.upTo(nanos);
+    }
+
     /** In seconds; null without samples. */
     public Double quantile(double percent) {
         if (count == 0) {

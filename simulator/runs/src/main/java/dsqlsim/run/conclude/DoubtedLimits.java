@@ -20,11 +20,15 @@ import java.util.function.Predicate;
 final class DoubtedLimits {
     private final List<Doubt> doubts;
     private final long offered;
+
+    /** Selects the doubts that withhold a pass. */
+    private final Predicate<Doubt> applied;
     /** The texts of the doubts that withheld a pass. One text can have several doubts, each about other limits. */
     private final Set<String> withheld = new HashSet<>(); // Looked up, never iterated.
 
     /** {@code offered} is the number of requests of the run, by which failed requests become a share. */
-    DoubtedLimits(List<Doubt> doubts, long offered) {
+    DoubtedLimits(List<Doubt> doubts, long offered, Predicate<Doubt> applied) {
+        this.applied = applied;
         this.doubts = doubts;
         this.offered = offered;
     }
@@ -50,6 +54,23 @@ final class DoubtedLimits {
                 ? fault
                 : fault.withDetail(
                         each -> each.evidence(fault.findings().evidence().withDoubts(rto, rpo)));
+    }
+
+    /** Returns the first doubt that would withhold a pass of a fault's RTO; null without one. */
+    RunDoubt firstAboutRto(FaultResult fault) {
+        return withholding(aboutRto(fault));
+    }
+
+    RunDoubt firstAboutRpo(FaultResult fault) {
+        return withholding(aboutRpo(fault));
+    }
+
+    RunDoubt firstAbout(Expectation limit, Double value) {
+        return withholding(matching(each -> couldChange(each, limit, value)));
+    }
+
+    private static RunDoubt withholding(List<Doubt> found) {
+        return found.isEmpty() ? null : RunDoubt.of(found.getFirst(), true);
     }
 
     private List<Doubt> aboutRto(FaultResult fault) {
@@ -117,7 +138,7 @@ final class DoubtedLimits {
     }
 
     private List<Doubt> matching(Predicate<Doubt> applies) {
-        return doubts.stream().filter(applies).toList();
+        return doubts.stream().filter(applied.and(applies)).toList();
     }
 
     private static RunDoubt first(List<Doubt> found) {

@@ -35,6 +35,7 @@ import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.scenario.ScenarioInputs;
 import dsqlsim.scenario.UnusedSettings;
 import dsqlsim.txn.Deadline;
+import dsqlsim.vocabulary.Doubt;
 import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.vocabulary.Warning;
 import dsqlsim.vocabulary.WarningKind;
@@ -44,6 +45,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The result of an experiment that is over. */
 public final class ResultOfRun {
@@ -101,11 +103,13 @@ public final class ResultOfRun {
         }
         List<FaultResult> facts = new FaultDeadlines(of, pending).addTo(measured);
         List<WorkloadResult> workloads = builder.workloads(objectives());
-        DoubtedLimits doubted = new DoubtedLimits(
-                new RunDoubts(of, builder, measures, role).all(facts, workloads, objectives()),
-                workloads.stream()
-                        .mapToLong(each -> each.transactions().offered())
-                        .sum());
+        List<Doubt> doubts = new RunDoubts(of, builder, measures, role).all(facts, workloads, objectives());
+        long offered = workloads.stream()
+                .mapToLong(each -> each.transactions().offered())
+                .sum();
+        boolean confirmed = of.options().series() != null && of.options().series().confirmed();
+        Predicate<Doubt> deferred = each -> confirmed && each.kind().isAboutChance();
+        DoubtedLimits doubted = new DoubtedLimits(doubts, offered, deferred.negate());
         List<FaultResult> faults =
                 VerdictRules.faults(facts.stream().map(doubted::addTo).toList(), role);
         List<ExpectationResult> expectations = doubted.withhold(
@@ -162,6 +166,11 @@ public final class ResultOfRun {
                                         .scaling(builder.scaling())
                                         .build()));
         trial.quotas = of.system().quotas();
+        if (confirmed) {
+            ClearLimits clear = new ClearLimits(of, measures, faults, ChanceReach.seconds(of, faults, events));
+            trial.limits = new LimitReadings(of, measures, faults, expectations, workloads)
+                    .all(clear, new DoubtedLimits(doubts, offered, deferred));
+        }
         return trial;
     }
 

@@ -3,6 +3,7 @@ package dsqlsim.run.conclude;
 import dsqlsim.measure.ResultBuilder;
 import dsqlsim.measure.plan.MeasurePlan.ObjectiveTarget;
 import dsqlsim.metric.Measures;
+import dsqlsim.report.Confirmation;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.RunRole;
 import dsqlsim.report.WorkloadResult;
@@ -15,10 +16,8 @@ import java.util.List;
 
 /** Collects every doubt of a finished run before its verdict. The headline names the first that withholds a pass. */
 record RunDoubts(FinishedRun run, ResultBuilder builder, Measures measures, RunRole role) {
-    /** This many runs show the effect of chance themselves. */
-    static final int ENOUGH_RUNS = 20;
 
-    static final String REPEAT = "add --repeat " + ENOUGH_RUNS;
+    static final String REPEAT = "add --repeat " + Confirmation.ENOUGH_RUNS;
 
     /** The faults have their facts, and no verdicts yet. */
     List<Doubt> all(List<FaultResult> faults, List<WorkloadResult> workloads, List<ObjectiveTarget> objectives) {
@@ -43,7 +42,7 @@ record RunDoubts(FinishedRun run, ResultBuilder builder, Measures measures, RunR
             doubts.removeIf(each -> each.kind() == WarningKind.UNUSED_ZONE);
         }
         SeedSeries series = run.options().series();
-        if (alone && runs() < ENOUGH_RUNS && (series == null || !series.ofStudy())) {
+        if (alone && runs() < Confirmation.ENOUGH_RUNS && (series == null || !series.ofStudy())) {
             ChanceDoubts chance = new ChanceDoubts(run, builder, measures);
             doubts.replaceAll(
                     each -> each.kind() == WarningKind.RANDOM_CHOICE ? chance.untilDetection(each, faults) : each);

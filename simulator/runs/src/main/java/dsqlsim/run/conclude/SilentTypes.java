@@ -1,6 +1,7 @@
 package dsqlsim.run.conclude;
 
 import dsqlsim.measure.ResultBuilder;
+import dsqlsim.report.Confirmation;
 import dsqlsim.report.FaultResult;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.scenario.OfferedLoad;
@@ -52,7 +53,7 @@ record SilentTypes(FinishedRun run, ResultBuilder builder, int runs) {
     /** Returns false if the other runs of a long series test a type, or if the scenario gives it no share of the load. */
     private boolean isUntested(String type, double seconds) {
         double expected = rates().getOrDefault(type, 0.0) * seconds * runs;
-        return expected > 0 && (runs < RunDoubts.ENOUGH_RUNS || expected < EXPECTED_REQUESTS);
+        return expected > 0 && (runs < Confirmation.ENOUGH_RUNS || expected < EXPECTED_REQUESTS);
     }
 
     /** Returns the requests per second of each {@code workload} and {@code workload/transaction}. */

@@ -50,6 +50,7 @@ public final class Trial {
     private RunResult result;
 
     QuotaUse quotas = new QuotaUse();
+    RunLimits limits = RunLimits.NONE;
     private boolean truncatedBacklog;
 
     /**
@@ -126,6 +127,7 @@ public final class Trial {
         Trial changed = new Trial(
                 verdicts, seed, scalars, idle, away, all, pending, other.workloads(), values, () -> all, () -> other);
         changed.quotas = quotas;
+        changed.limits = limits.judgedAs(other);
         return changed;
     }
 
@@ -217,6 +219,17 @@ public final class Trial {
     /** Returns the summary that studies merge. */
     public StudySummary summary() {
         return summary;
+    }
+
+    /** Returns what a confirmation needs of this run. It has no readings unless the run's series is confirmed. */
+    public RunLimits limits() {
+        return limits;
+    }
+
+    /** Adds the events of other runs that this trial needed to its cost. Returns this trial. */
+    public Trial alsoCosting(long events) {
+        limits = limits.costing(limits.events() + events);
+        return this;
     }
 
     /** Returns the use of the connection quotas. */

@@ -284,7 +284,8 @@ public final class Estimator {
                     "The estimate needed " + Figures.count(Math.round(spent)) + " events, which is more than '" + BUDGET
                             + "'."));
         }
-        return trial.with(result.measures()::value, marked.withWarnings(warnings));
+        return trial.with(result.measures()::value, marked.withWarnings(warnings))
+                .alsoCosting(Math.max(0, Math.round(spent) - run.simulation.fired()));
     }
 
     /** Returns the events of all runs so far, including those of earlier tries. */

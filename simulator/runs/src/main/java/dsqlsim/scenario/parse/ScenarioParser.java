@@ -142,7 +142,10 @@ final class ScenarioParser {
         FaultParser faultParser = faultParser(topology, around, workloads, settings, duration);
         List<Fault> faults = faultsField.or(List.of(), each -> each.list(faultParser::parse));
         ExpectationParser expectations = new ExpectationParser(topology, workloads, faults);
-        Cursor repeat = yaml.optional("repeat", "Number of independent runs. Default: 1.");
+        Cursor repeat = yaml.optional(
+                "repeat",
+                "Number of runs that must all pass. Without it, one run is made, and further seeds confirm a pass. With 1, they do not.");
+        long runs = repeat.or(0L, Shape.integer(1, REPEAT_MAX));
         ObjectivesParser objectives = new ObjectivesParser(faults);
         ScenarioBuilder builder = Scenario.builder()
                 .format(FORMAT)
@@ -172,7 +175,8 @@ final class ScenarioParser {
                 .network(network)
                 .clocks(clocks)
                 .stopAttempts(stop)
-                .repeat(repeat.or(1L, Shape.integer(1, REPEAT_MAX)).intValue())
+                .repeat((int) Math.max(1, runs))
+                .oneRun(runs == 1)
                 .precision(precision(
                         yaml.optional(
                                 "precision",

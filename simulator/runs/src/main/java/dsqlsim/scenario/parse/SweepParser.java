@@ -34,10 +34,12 @@ final class SweepParser {
             } else {
                 trials.forEach(Runnable::run);
             }
-            int repeat = fields.optional("repeat", "Number of runs at each point. Default: 1.")
-                    .or(1L, Shape.integer(1, REPEAT_MAX))
+            int repeat = fields.optional(
+                            "repeat",
+                            "Number of runs at each point. Without it, one run is made, and further seeds confirm a pass. With 1, they do not.")
+                    .or(0L, Shape.integer(1, REPEAT_MAX))
                     .intValue();
-            return new SweepSpec(vary, design(fields), repeat);
+            return new SweepSpec(vary, design(fields), Math.max(1, repeat), repeat == 1);
         });
     }
 

@@ -43,8 +43,8 @@ public final class WorkerCalls {
     }
 
     @JSExport
-    public static String run(String path, String text, ProgressCallback progress) throws InvalidScenario {
-        return LabEngine.run(path, text, progress::tell);
+    public static String run(String path, String text, ProgressCallback progress) throws InvalidScenario, InterruptedException {
+        return LabEngine.run(path, text, Tasks.IN_TURN, progress::tell);
     }
 
     @JSExport
@@ -56,7 +56,7 @@ public final class WorkerCalls {
     @JSExport
     public static String diff(
             String previousPath, String previousText, String path, String text, ProgressCallback progress)
-            throws InvalidScenario {
+            throws InvalidScenario, InterruptedException {
         return LabEngine.diff(
                 ScenarioReader.read(previousPath, previousText, List.of()),
                 ScenarioReader.read(path, text, List.of()),

@@ -1,0 +1,78 @@
+package dsqlsim.report;
+
+import dsqlsim.report.Confirmation.ConfirmedLimit;
+import dsqlsim.report.Confirmation.PooledShare;
+import dsqlsim.text.Figures;
+import java.util.List;
+
+/** Words the verdict of further seeds on one limit, for every output. */
+public final class ConfirmationText {
+    private ConfirmationText() {}
+
+    /** Returns the name of a limit as the object of a sentence. */
+    public static String name(StatedLimit limit) {
+        return switch (limit.kind()) {
+            case RTO -> "the RTO objective of " + limit.subject();
+            case RPO -> "the RPO objective of " + limit.subject();
+            case EXPECTATION -> "'" + limit.subject() + "'";
+            case COVERAGE -> "the rule that an objective covers every outage and data loss";
+        };
+    }
+
+    /** Returns the figures over the seeds, such as {@code 3.1 s to 4.4 s in 20 runs}; empty if there was only one run. */
+    public static String range(ConfirmedLimit of) {
+        if (of.runs() == 1 || of.least() == null) {
+            return "";
+        }
+        String least = Figures.value(of.least(), of.unit());
+        String most = Figures.value(of.most(), of.unit());
+        return (least.equals(most) ? least + " in all " : least + " to " + most + " in ") + of.runs() + " runs";
+    }
+
+    /** Returns a clause that names a limit, and says why it did not pass. */
+    public static String reason(ConfirmedLimit of) {
+        return reason(of, name(of.limit())) + (of.pooled() == null ? "" : ": " + pooled(of, of.pooled()));
+    }
+
+    /** Returns a shorter clause, for a line that already names the limit. */
+    public static String briefReason(ConfirmedLimit of) {
+        return reason(of, "it");
+    }
+
+    private static String reason(ConfirmedLimit of, String name) {
+        if (of.doubt() != null) {
+            return of.doubt().clause();
+        }
+        if (of.pooled() != null) {
+            return "the requests of " + Figures.counted(of.runs(), "run")
+                    + (of.verdict() == Verdict.MISSED ? " together miss " : " cannot verify ") + name;
+        }
+        String missed = of.missed() + " of " + of.runs() + " seeds " + (of.missed() == 1 ? "misses " : "miss ") + name;
+        if (of.verdict() == Verdict.MISSED) {
+            return missed;
+        }
+        if (of.unknown() > of.missed()) {
+            return of.unknown() + " of " + of.runs() + " seeds cannot verify " + name;
+        }
+        return missed
+                + switch (of.basis()) {
+                    case BUDGET -> ", and the budget allows no further run; raise measure.confirm-budget";
+                    case SHARE, POOLED -> ", which is too close to the tolerated share";
+                };
+    }
+
+    private static String pooled(ConfirmedLimit of, PooledShare pool) {
+        String samples = switch (pool.kind()) {
+            case FAILED_REQUESTS -> " requests failed";
+            case ABORTS -> " attempts aborted";
+            case LONG_TIMES -> " times exceeded the limit";
+        };
+        return Figures.share(pool.share(), pool.samples()) + " of " + Figures.count(pool.samples()) + samples
+                + " (95 % interval: " + AbortSample.text(List.of(pool.low(), pool.high())) + "), and "
+                + Figures.share(pool.allowed()) + " may"
+                + (of.verdict() == Verdict.MISSED
+                        ? ""
+                        : "; to decide, set 'duration: " + pool.decidingDuration()
+                                + "s', and raise measure.confirm-budget if it ends the runs");
+    }
+}

@@ -1,0 +1,44 @@
+package dsqlsim.metric;
+
+import dsqlsim.measure.counts.Latency;
+import dsqlsim.measure.counts.Tally;
+import dsqlsim.report.AbortSample;
+import dsqlsim.report.Confirmation.BadSampleKind;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The samples that count against a limit on a share or a percentile: failed requests, aborted attempts, or times above the limit.
+ *
+ * @param sample the share of those samples, with its precision
+ * @param allowed the share that the limit allows, from 0 to 1
+ */
+public record BadSamples(BadSampleKind kind, AbortSample sample, double allowed) {
+
+    static Optional<BadSamples> ofAborts(RunPart part, double limit) {
+        return ClientMetrics.aborts(part).sample().map(each -> new BadSamples(BadSampleKind.ABORTS, each, limit));
+    }
+
+    static Optional<BadSamples> ofAvailability(RunPart part, double limit) {
+        Tally tally = part.tally();
+        return of(BadSampleKind.FAILED_REQUESTS, part, tally.succeeded + tally.gaveUp + tally.overdue, tally.availability(), 1 - limit);
+    }
+
+    /** Returns an empty value for a statistic that is no percentile, such as the mean. */
+    static Optional<BadSamples> ofPercentile(RunPart part, Latency times, String statistic, double limitSeconds) {
+        if (!statistic.startsWith("p")) {
+            return Optional.empty();
+        }
+        Latency all = times.withOpen();
+        Double good = Tally.share(all.countUpTo(Math.round(limitSeconds * 1e9)), all.count());
+        return of(BadSampleKind.LONG_TIMES, part, all.count(), good, (100 - Double.parseDouble(statistic.substring(1))) / 100);
+    }
+
+    /** In an estimate, one simulated sample stands for several, and only the simulated ones give precision. */
+    private static Optional<BadSamples> of(BadSampleKind kind, RunPart part, long count, @Nullable Double goodShare, double allowed) {
+        Tally tally = part.tally();
+        double simulated = count * Math.min(1, (tally.aborts.attempts + 1.0) / (tally.attempts + 1));
+        return Optional.ofNullable(goodShare)
+                .map(good -> new BadSamples(kind, new AbortSample(count, 1 - good, simulated), allowed));
+    }
+}

@@ -1,0 +1,73 @@
+package dsqlsim.run.conclude;
+
+import dsqlsim.metric.BadSamples;
+import dsqlsim.report.RunDoubt;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.StatedLimit;
+import dsqlsim.report.Verdict;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one run shows about each limit on harm. A confirmation reads nothing else of a run.
+ *
+ * @param events the simulated events that the run took, with its control runs
+ * @param seconds the simulated time
+ */
+public record RunLimits(long events, double seconds, List<LimitReading> readings) {
+
+    /** The limits of a run that no confirmation follows. */
+    static final RunLimits NONE = new RunLimits(0, 0, List.of());
+
+    /**
+     * One limit in one run.
+     *
+     * @param verdict the verdict without the doubts about chance; null if the run did not judge the limit
+     * @param figure null if the limit has no figure
+     * @param clear true if {@link ClearLimits} shows that no further seed is needed
+     * @param steady null unless the figure is a share or a percentile of a period without a fault
+     * @param chance the first doubt about chance that could change a pass; null without one
+     */
+    public record LimitReading(
+            StatedLimit limit,
+            @Nullable Verdict verdict,
+            @Nullable LimitFigure figure,
+            boolean clear,
+            @Nullable BadSamples steady,
+            @Nullable RunDoubt chance) {}
+
+    /**
+     * The figure that a limit judges.
+     *
+     * @param value for an outage without an end, the proven length; null without a finite figure
+     * @param harm the distance of the value from the best possible one
+     * @param allowed the harm that the limit allows
+     * @param open true if the run ended before the figure was final
+     */
+    public record LimitFigure(@Nullable Double value, String unit, double harm, double allowed, boolean open) {}
+
+    public Optional<LimitReading> of(StatedLimit limit) {
+        return readings.stream().filter(each -> each.limit.equals(limit)).findFirst();
+    }
+
+    public RunLimits costing(long allEvents) {
+        return new RunLimits(allEvents, seconds, readings);
+    }
+
+    /** Returns these readings with the verdicts of a result that was judged again. */
+    RunLimits judgedAs(RunResult result) {
+        return new RunLimits(
+                events,
+                seconds,
+                readings.stream()
+                        .map(each -> new LimitReading(
+                                each.limit,
+                                each.limit.verdictIn(result.expectations(), result.faults(), result.workloads()),
+                                each.figure,
+                                each.clear,
+                                each.steady,
+                                each.chance))
+                        .toList());
+    }
+}

@@ -1,0 +1,121 @@
+package dsqlsim.confirm;
+
+import dsqlsim.parallel.Tasks;
+import dsqlsim.render.summary.Gist;
+import dsqlsim.render.summary.Summarizer;
+import dsqlsim.report.Confirmation;
+import dsqlsim.report.Confirmation.WorstSeed;
+import dsqlsim.report.ConfirmedVerdicts;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.RunResult.RunVerdict;
+import dsqlsim.report.StatedLimit;
+import dsqlsim.report.Verdict;
+import dsqlsim.report.VerdictRules;
+import dsqlsim.run.conclude.RunLimits;
+import dsqlsim.run.play.SeedSeries;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.sensitivity.CauseReplay;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.DoubleConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the stated runs of a scenario their confirmed verdict. {@code run}, the Java API and the web UI all use it.
+ *
+ * @param adaptation repeats the changes that were made to the scenario after it was read, as for {@link CauseReplay}
+ * @param progress receives the finished share of the further runs; may be null
+ */
+public record ConfirmedRun(
+        Scenario scenario,
+        Function<Scenario, Optional<Scenario>> adaptation,
+        Tasks tasks,
+        @Nullable DoubleConsumer progress) {
+
+    /** The share test ends within this many runs, so the limits of later stated runs need not be kept. */
+    public static final int RUNS_READ = 200;
+
+    /** Returns the series in which the stated runs must be made, so that they leave chance to this class. */
+    public static SeedSeries series(Scenario scenario, SeedSeries stated) {
+        return scenario.oneRun() ? stated : stated.confirming();
+    }
+
+    /** Confirms all limits. */
+    public RunResult confirm(RunResult stated, List<RunLimits> limits) throws InterruptedException {
+        return confirm(stated, limits, _ -> true);
+    }
+
+    /**
+     * Confirms some limits. A miss of a stated run stays a miss.
+     *
+     * @param limits those of the first stated runs, in their order
+     */
+    public RunResult confirm(RunResult stated, List<RunLimits> limits, Predicate<StatedLimit> asked)
+            throws InterruptedException {
+        if (limits.isEmpty() || scenario.precision() != null) {
+            return stated;
+        }
+        SeedTest test = new SeedTest(scenario, stated.run().seed(), limits, asked);
+        if (!test.isNeeded()) {
+            return stated;
+        }
+        if (!passes(stated, asked)) {
+            RunResult judged = new ConfirmedVerdicts(test.byDoubts()).in(stated);
+            return withTolerance(judged, limits, asked);
+        }
+        if (scenario.repeat() >= Confirmation.ENOUGH_RUNS) {
+            return stated;
+        }
+        Confirmation found = test.run(SeedTest.budget(scenario), tasks, progress);
+        if (found.worst() != null) {
+            WorstSeed run = found.worst();
+            RunResult worst = worstRun(stated.run().seed(), run);
+            String cause = Summarizer.summaryOf(worst).cause().stream().findFirst().orElse(null);
+            found = found.withWorst(new WorstSeed(run.seed(), run.duration(), Gist.outcome(worst), cause));
+        }
+        return new ConfirmedVerdicts(found).in(stated).toBuilder().confirmation(found).build();
+    }
+
+    /** Returns true if no stated run failed a limit that is asked for. A result that fails for another reason can still pass those. */
+    private static boolean passes(RunResult stated, Predicate<StatedLimit> asked) {
+        if (stated.verdict() != RunVerdict.MISSED) {
+            return stated.verdict() == RunVerdict.MET;
+        }
+        List<StatedLimit> failed = stated.expectations().stream()
+                .filter(each -> each.verdict() != Verdict.MET)
+                .map(each -> StatedLimit.expectation(each.text()))
+                .toList();
+        Verdict objectives = VerdictRules.objectives(stated.faults(), stated.workloads());
+        // Only the stored verdict shows an uncovered outage of a later run.
+        boolean objectivesFail = failed.isEmpty() || (objectives != null && objectives != Verdict.MET);
+        return failed.stream().noneMatch(asked) && !(objectivesFail && asked.test(StatedLimit.COVERAGE));
+    }
+
+    /** Adds the confirmation to a result that some of its repeated runs fail, if the share of all runs would pass. */
+    private RunResult withTolerance(RunResult stated, List<RunLimits> limits, Predicate<StatedLimit> asked)
+            throws InterruptedException {
+        boolean onlyLimitsFail = stated.expectations().stream()
+                .filter(each -> each.verdict() != Verdict.MET)
+                .allMatch(each -> limits.getFirst().of(StatedLimit.expectation(each.text())).isPresent());
+        if (scenario.repeat() == 1
+                || !onlyLimitsFail
+                || VerdictRules.isViolated(stated)
+                || VerdictRules.verdict(stated) != Verdict.MISSED) {
+            return stated;
+        }
+        Confirmation found = new SeedTest(scenario, stated.run().seed(), limits, asked)
+                .run(SeedTest.budget(scenario), tasks, progress);
+        return found.verdict() == Verdict.MET && found.missed() > 0
+                ? stated.toBuilder().confirmation(found).build()
+                : stated;
+    }
+
+    /** Repeats the worst run of a confirmation, and tests its cause. */
+    public RunResult worstRun(long firstSeed, WorstSeed run) {
+        Scenario once = run.duration() == null ? scenario : scenario.lasting(run.duration() * 1_000_000_000L);
+        RunResult result = FurtherRun.simulate(once, firstSeed, run.seed()).result();
+        return CauseReplay.test(result, once, adaptation, tasks);
+    }
+}

@@ -1,0 +1,160 @@
+package dsqlsim.confirm;
+
+import dsqlsim.evidence.ShareTest;
+import dsqlsim.evidence.ShareTest.CauseKind;
+import dsqlsim.evidence.ShareTest.RunSample;
+import dsqlsim.report.Confirmation;
+import dsqlsim.report.Confirmation.ConfirmedLimit;
+import dsqlsim.report.Confirmation.LimitBasis;
+import dsqlsim.report.RunDoubt;
+import dsqlsim.report.StatedLimit;
+import dsqlsim.report.Verdict;
+import dsqlsim.run.conclude.RunLimits.LimitFigure;
+import dsqlsim.run.conclude.RunLimits.LimitReading;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Judges one limit on its readings in the order of their runs. {@link ShareTest} decides, unless the figure is steady. */
+final class LimitTest {
+    private final StatedLimit limit;
+    private final double required;
+    private final int statedRuns;
+    private final List<LimitReading> readings;
+
+    /** Null unless the figure is steady in every stated run. */
+    private final @Nullable PooledTest pool;
+
+    private ShareTest share;
+
+    LimitTest(List<LimitReading> stated, double required) {
+        this.limit = stated.getFirst().limit();
+        this.required = required;
+        this.statedRuns = stated.size();
+        this.readings = new ArrayList<>(stated);
+        this.pool = stated.stream().allMatch(each -> each.steady() != null) ? new PooledTest(readings) : null;
+        this.share = shareTest();
+    }
+
+    StatedLimit limit() {
+        return limit;
+    }
+
+    /** Adds the reading of the next run, unless the earlier runs have decided. */
+    void add(LimitReading reading) {
+        if (verdict() == null) {
+            readings.add(reading);
+            share = shareTest();
+        }
+    }
+
+    private ShareTest shareTest() {
+        return new ShareTest(
+                required, statedRuns, readings.stream().map(LimitTest::sample).toList());
+    }
+
+    /** A run that does not judge the limit, such as one that a random fault spares, meets it. */
+    private static RunSample sample(LimitReading reading) {
+        LimitFigure figure = reading.figure();
+        return new RunSample(
+                Objects.requireNonNullElse(reading.verdict(), Verdict.MET),
+                figure == null || reading.verdict() == null ? 0 : ShareTest.used(figure.harm(), figure.allowed()),
+                CauseKind.OTHER,
+                false,
+                true,
+                null);
+    }
+
+    /** Returns true if the pass needs evidence from other seeds. A clear limit needs it only after a run has missed it. */
+    boolean needsEvidence() {
+        return !readings.subList(0, statedRuns).stream().allMatch(each -> each.clear() || each.verdict() == null)
+                || count(Verdict.MISSED) > 0;
+    }
+
+    /** Returns null while further runs are needed. */
+    @Nullable
+    Verdict verdict() {
+        return isPooled() ? pool.verdict() : share.verdict();
+    }
+
+    /** A run that cannot verify the figure has no valid sample, so the share of runs decides. */
+    private boolean isPooled() {
+        return pool != null && count(Verdict.UNKNOWN) == 0;
+    }
+
+    /** Returns the number of further runs after which this test can next end with a pass. */
+    int runsToNextPass() {
+        return (isPooled() ? pool.nextLook() : share.runsToPass()) - readings.size();
+    }
+
+    int count(Verdict verdict) {
+        return (int) readings.stream().filter(each -> each.verdict() == verdict).count();
+    }
+
+    /** Returns the index of the run that has a verdict by the widest margin; empty if no run has it. */
+    Optional<Integer> worstRun(Verdict verdict) {
+        Integer worst = null;
+        for (int i = 0; i < readings.size(); i++) {
+            if (readings.get(i).verdict() == verdict && (worst == null || harm(i) > harm(worst))) {
+                worst = i;
+            }
+        }
+        return Optional.ofNullable(worst);
+    }
+
+    private double harm(int run) {
+        LimitFigure figure = readings.get(run).figure();
+        return figure == null ? 0 : figure.harm();
+    }
+
+    /** Returns the verdict on the runs so far. {@code runSeconds} is the simulated time of one run. */
+    ConfirmedLimit result(double runSeconds) {
+        if (isPooled()) {
+            return result(pool.finalVerdict(), LimitBasis.POOLED, pool.result(runSeconds), null);
+        }
+        if (share.verdict() != null) {
+            return result(share.verdict(), LimitBasis.SHARE, null, null);
+        }
+        if (count(Verdict.MISSED) + count(Verdict.UNKNOWN) > 0) {
+            return result(Verdict.UNKNOWN, LimitBasis.BUDGET, null, null);
+        }
+        return readings.size() >= Confirmation.ENOUGH_RUNS
+                ? result(Verdict.MET, LimitBasis.BUDGET, null, null)
+                : byDoubts();
+    }
+
+    /** Returns the verdict that the doubts about chance give on the stated runs. */
+    ConfirmedLimit byDoubts() {
+        RunDoubt doubt = readings.stream()
+                .map(LimitReading::chance)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+        return result(doubt == null ? Verdict.MET : Verdict.UNKNOWN, LimitBasis.BUDGET, null, doubt);
+    }
+
+    private ConfirmedLimit result(
+            Verdict verdict, LimitBasis basis, Confirmation.@Nullable PooledShare pooled, @Nullable RunDoubt doubt) {
+        List<LimitFigure> figures = readings.stream()
+                .map(LimitReading::figure)
+                .filter(each -> each != null && each.value() != null)
+                .toList();
+        List<Double> values = figures.stream().map(LimitFigure::value).toList();
+        boolean none = values.isEmpty();
+        return new ConfirmedLimit(
+                limit,
+                verdict,
+                basis,
+                readings.size(),
+                count(Verdict.MISSED),
+                count(Verdict.UNKNOWN),
+                none ? null : figures.getFirst().unit(),
+                none ? null : Collections.min(values),
+                none ? null : Collections.max(values),
+                pooled,
+                doubt);
+    }
+}
