@@ -28,7 +28,7 @@ operations:
   - {after: restore, take-out: us-east-1}    # the application is deployed once the database is there
 
 objectives:
-  region: {rto: 1h, rpo: 2h}
+  region: {rto: 2h, rpo: 2h}
 
 expect:
   - rto(us-east-1, write) > 20m

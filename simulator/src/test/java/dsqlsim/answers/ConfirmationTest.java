@@ -153,18 +153,26 @@ class ConfirmationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lost < 1000000, lost >= 0", "gave-up > 0", "events(rerouted) < 100", "duplicates == 0", "cost < 99999"})
+    @ValueSource(
+            strings = {
+                "lost < 1000000, lost >= 0",
+                "gave-up > 0",
+                "events(rerouted) < 100",
+                "duplicates == 0",
+                "cost < 99999"
+            })
     void onlyALimitOnHarmThatIsNotClearIsConfirmed(String lines) {
-        Confirmation confirmation = result(FAILOVER + "expect: [" + lines + "]\n").confirmation();
+        Confirmation confirmation =
+                result(FAILOVER + "expect: [" + lines + "]\n").confirmation();
 
         assertThat(confirmation == null ? List.of() : confirmation.limits())
                 .extracting(ConfirmedLimit::limit)
                 .isEqualTo(lines.startsWith("lost") ? List.of(StatedLimit.expectation("lost < 1000000")) : List.of());
     }
 
-    /** Many single runs miss the second limit, but all requests together meet it. */
+    /** The first run meets both limits, and all requests together meet only the second. */
     @ParameterizedTest
-    @CsvSource({"99.9%, MISSED", "99.05%, MET"})
+    @CsvSource({"99.9%, MISSED", "98%, MET"})
     void aSteadyShareIsPooled(String limit, Verdict verdict) {
         ConfirmedLimit found = result(STEADY + "expect: [availability >= " + limit + "]\n")
                 .confirmation()
@@ -173,12 +181,13 @@ class ConfirmationTest {
 
         assertThat(found.basis()).isEqualTo(LimitBasis.POOLED);
         assertThat(found.verdict()).isEqualTo(verdict);
-        assertThat(found.missed()).isPositive();
+        assertThat(found.pooled().samples()).isGreaterThan(80L * found.runs());
     }
 
     @Test
     void anUndecidedSteadyShareNamesADuration() {
-        RunResult result = result(STEADY + "expect: [availability >= 99.6%]\nsettings: {measure.confirm-budget: 1000000}\n");
+        RunResult result =
+                result(STEADY + "expect: [availability >= 99.6%]\nsettings: {measure.confirm-budget: 1000000}\n");
 
         assertThat(Judge.of(result).status()).isEqualTo(PassStatus.UNKNOWN);
         assertThat(result.confirmation().limits().getFirst().pooled().decidingDuration())

@@ -90,7 +90,8 @@ class LuckySeedTest {
         return Parallel.map(
                 SEEDS,
                 Runtime.getRuntime().availableProcessors(),
-                run -> Runs.trial(scenario, scenario.topology().design(), seed(system, run), options).scalars(),
+                run -> Runs.trial(scenario, scenario.topology().design(), seed(system, run), options)
+                        .scalars(),
                 null);
     }
 
@@ -119,7 +120,8 @@ class LuckySeedTest {
     }
 
     /** Takes the loosest limit that enough seeds miss, and runs it with a random seed that meets it. */
-    private void tryLuckySeed(String text, OrdinarySystem system, Metric metric, List<SeedFigure> figures, Random random) {
+    private void tryLuckySeed(
+            String text, OrdinarySystem system, Metric metric, List<SeedFigure> figures, Random random) {
         SeedFigure firstMiss = figures.get(SEEDS - MISSING_SEEDS);
         double margin = metric.unit() == Metric.Unit.COUNT ? 1 : 1e-5 * Math.abs(firstMiss.value()) + 1e-6;
         double allowed = firstMiss.value() + (isHigherBetter(metric) ? margin : -margin);
@@ -136,7 +138,8 @@ class LuckySeedTest {
             limits.add("objectives: {rto: " + number(allowed) + "s}");
         }
         for (String limit : limits) {
-            RunResult result = Dsqlsim.yaml(text + limit + "\nseed: " + seed).run().result();
+            RunResult result =
+                    Dsqlsim.yaml(text + limit + "\nseed: " + seed).run().result();
             lucky.computeIfAbsent(PassStatus.of(result), _ -> new ArrayList<>())
                     .add(system.seed() + " " + limit + " seed " + seed);
         }

@@ -12,7 +12,6 @@ import dsqlsim.scenario.parse.Library;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.testing.Campaign;
 import dsqlsim.testing.FullOnly;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

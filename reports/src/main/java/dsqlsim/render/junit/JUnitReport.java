@@ -119,14 +119,24 @@ public final class JUnitReport {
         String story = (unverified == null ? "" : "Not verified: " + unverified + ". ") + Story.loss(fault) + " "
                 + String.join(" ", Story.recovery(result, fault));
         if (objective.rto() != null) {
-            cases.add(half(fault, "RTO", objective.rto(), VerdictRules.rtoVerdict(objective), seeds(result, fault, LimitForm.RTO) + story));
+            cases.add(half(
+                    fault,
+                    "RTO",
+                    objective.rto(),
+                    VerdictRules.rtoVerdict(objective),
+                    seeds(result, fault, LimitForm.RTO) + story));
         }
         if (objective.rpo() != null) {
             String growing = fault.findings().questions().whyLossCanGrow();
             String loss = unverified == null && growing != null && VerdictRules.rpoVerdict(objective) == Verdict.UNKNOWN
                     ? "Not verified: " + growing + ". " + story
                     : story;
-            cases.add(half(fault, "RPO", objective.rpo(), VerdictRules.rpoVerdict(objective), seeds(result, fault, LimitForm.RPO) + loss));
+            cases.add(half(
+                    fault,
+                    "RPO",
+                    objective.rpo(),
+                    VerdictRules.rpoVerdict(objective),
+                    seeds(result, fault, LimitForm.RPO) + loss));
         }
         return cases;
     }

@@ -197,7 +197,8 @@ public final class RunReport {
         summary.cause().forEach(each -> blocks.add(new ReportText(Tone.STRONG, "Cause").then(Tone.PLAIN, each)));
         WorstOutage.explained(result)
                 .filter(worst -> PhaseFigures.total(worst.time()) > 0
-                        && (result.confirmation() == null || result.confirmation().worst() == null)
+                        && (result.confirmation() == null
+                                || result.confirmation().worst() == null)
                         && !worst.fault().kind().equals("delete"))
                 .ifPresent(worst -> blocks.add(breakdown(worst)));
         return blocks;

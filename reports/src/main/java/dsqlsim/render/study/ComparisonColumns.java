@@ -25,7 +25,6 @@ import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RegionResult;
 import dsqlsim.report.RunShare;
-import dsqlsim.report.StudySummary;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
 import dsqlsim.report.WorkloadResult.LatencyStats;

@@ -117,7 +117,6 @@ public record ConfirmationReport(RunResult result) {
         return confirmation()
                 .flatMap(each -> each.of(StatedLimit.COVERAGE))
                 .filter(each -> each.verdict() != Verdict.MET)
-                .map(each -> ConfirmationText.reason(each)
-                        + ". Add an objective for each type of fault.");
+                .map(each -> ConfirmationText.reason(each) + ". Add an objective for each type of fault.");
     }
 }

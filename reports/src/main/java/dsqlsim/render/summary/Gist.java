@@ -100,10 +100,10 @@ public final class Gist {
         all.add(new HeadlinePart(Harm.LOST_COMMITS, overwritten));
         all.add(new HeadlinePart(Harm.LOST_COMMITS, SafetyWords.duplicates(result)));
         return all.stream()
-                        .sorted(Comparator.comparing(HeadlinePart::harm))
-                        .map(each -> each.text().strip())
-                        .filter(each -> !each.isEmpty())
-                        .collect(Collectors.joining(" "));
+                .sorted(Comparator.comparing(HeadlinePart::harm))
+                .map(each -> each.text().strip())
+                .filter(each -> !each.isEmpty())
+                .collect(Collectors.joining(" "));
     }
 
     private static Harm harmWithoutFault(RunResult result) {

@@ -112,7 +112,9 @@ public final class RunFigures {
                 .map(each -> noting(plain, each.remark()))
                 .orElse(plain);
         ConfirmationReport seeds = new ConfirmationReport(result);
-        Headline rto = noting(noting(marked, seeds.range(LimitForm.RTO, faults)), range(faults).orElse(""));
+        Headline rto = noting(
+                noting(marked, seeds.range(LimitForm.RTO, faults)),
+                range(faults).orElse(""));
         Headline rpo = noting(
                 rpo(group == null ? "RPO (data loss)" : "RPO (" + group + " faults)", faults),
                 seeds.range(LimitForm.RPO, faults));
@@ -186,7 +188,8 @@ public final class RunFigures {
             Stream<String> lossReasons = faults.stream()
                     .map(FaultResult::findings)
                     .flatMap(each -> Stream.of(each.questions().whyLossCanGrow(), each.whyUnverifiedBriefly()));
-            addFailure(lines, figures.get(1), rpoSeeds.map(each -> ", but " + each).orElse(atRisk), lossReasons, missed);
+            addFailure(
+                    lines, figures.get(1), rpoSeeds.map(each -> ", but " + each).orElse(atRisk), lossReasons, missed);
         });
         return lines;
     }

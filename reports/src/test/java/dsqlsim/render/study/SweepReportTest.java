@@ -92,9 +92,27 @@ class SweepReportTest {
                 "open",
                 List.of(
                         new SweepResult.Point(
-                                Map.of("membership.detect", "1500ms"), 1, 0, 0, 0, List.of(rpo), List.of(), 1, null, null),
+                                Map.of("membership.detect", "1500ms"),
+                                1,
+                                0,
+                                0,
+                                0,
+                                List.of(rpo),
+                                List.of(),
+                                1,
+                                null,
+                                null),
                         new SweepResult.Point(
-                                Map.of("membership.detect", "3s"), 1, 0, 0, 0, List.of(rpo), List.of(), 0, null, null)));
+                                Map.of("membership.detect", "3s"),
+                                1,
+                                0,
+                                0,
+                                0,
+                                List.of(rpo),
+                                List.of(),
+                                0,
+                                null,
+                                null)));
 
         assertThat(page(sweep, Map.of("rpo", "s"), List.of("rpo")))
                 .contains("rpo goes from at least 4 s to 4 s", ">\u2265</text>");

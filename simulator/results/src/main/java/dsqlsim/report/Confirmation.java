@@ -62,7 +62,9 @@ public record Confirmation(
      * @param pooled the requests of all runs; left out unless the figure is steady
      * @param doubt the doubt about chance that decided, because the runs were too few; otherwise left out
      */
-    @JsonPropertyOrder({"limit", "verdict", "basis", "runs", "missed", "unknown", "unit", "least", "most", "pooled", "doubt"})
+    @JsonPropertyOrder({
+        "limit", "verdict", "basis", "runs", "missed", "unknown", "unit", "least", "most", "pooled", "doubt"
+    })
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ConfirmedLimit(
             @JsonProperty(required = true) StatedLimit limit,
@@ -109,8 +111,9 @@ public record Confirmation(
             @JsonProperty(required = true) double low,
             @JsonProperty(required = true) double high,
             @JsonProperty(required = true) double allowed,
-            @JsonProperty("deciding-duration") @JsonInclude(JsonInclude.Include.NON_NULL)
-            @Nullable Long decidingDuration) {}
+
+            @JsonProperty("deciding-duration") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Long decidingDuration) {}
 
     /**
      * The run that missed a limit by the most.

@@ -72,7 +72,6 @@ public record StudySummary(
     /** A report shows at most this many points, and only these store their worst run. */
     public static final int POINTS_SHOWN = 500;
 
-
     /**
      * The facts that only the first run gives. Its expectations and the abort rates of its states cover all runs of a point.
      *
@@ -365,8 +364,23 @@ public record StudySummary(
     /** Returns this summary with a status that further evidence gave to all its runs. */
     StudySummary withStatus(RunStatus judged, long itsSeed, String why) {
         return new StudySummary(
-                judged, runs, runs, null, itsSeed, why, null, downtime, dataAtRisk, rto, rpo, cost, attempts, first, close,
-                duplicates, worst);
+                judged,
+                runs,
+                runs,
+                null,
+                itsSeed,
+                why,
+                null,
+                downtime,
+                dataAtRisk,
+                rto,
+                rpo,
+                cost,
+                attempts,
+                first,
+                close,
+                duplicates,
+                worst);
     }
 
     public StudySummary withWorst(RunAccount run) {

@@ -21,7 +21,12 @@ public record BadSamples(BadSampleKind kind, AbortSample sample, double allowed)
 
     static Optional<BadSamples> ofAvailability(RunPart part, double limit) {
         Tally tally = part.tally();
-        return of(BadSampleKind.FAILED_REQUESTS, part, tally.succeeded + tally.gaveUp + tally.overdue, tally.availability(), 1 - limit);
+        return of(
+                BadSampleKind.FAILED_REQUESTS,
+                part,
+                tally.succeeded + tally.gaveUp + tally.overdue,
+                tally.availability(),
+                1 - limit);
     }
 
     /** Returns an empty value for a statistic that is no percentile, such as the mean. */
@@ -31,11 +36,17 @@ public record BadSamples(BadSampleKind kind, AbortSample sample, double allowed)
         }
         Latency all = times.withOpen();
         Double good = Tally.share(all.countUpTo(Math.round(limitSeconds * 1e9)), all.count());
-        return of(BadSampleKind.LONG_TIMES, part, all.count(), good, (100 - Double.parseDouble(statistic.substring(1))) / 100);
+        return of(
+                BadSampleKind.LONG_TIMES,
+                part,
+                all.count(),
+                good,
+                (100 - Double.parseDouble(statistic.substring(1))) / 100);
     }
 
     /** In an estimate, one simulated sample stands for several, and only the simulated ones give precision. */
-    private static Optional<BadSamples> of(BadSampleKind kind, RunPart part, long count, @Nullable Double goodShare, double allowed) {
+    private static Optional<BadSamples> of(
+            BadSampleKind kind, RunPart part, long count, @Nullable Double goodShare, double allowed) {
         Tally tally = part.tally();
         double simulated = count * Math.min(1, (tally.aborts.attempts + 1.0) / (tally.attempts + 1));
         return Optional.ofNullable(goodShare)

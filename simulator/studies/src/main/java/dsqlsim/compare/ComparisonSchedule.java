@@ -4,6 +4,9 @@ import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.compare.DesignRun.Task;
 import dsqlsim.parallel.RunScheduler;
 import dsqlsim.report.Comparison;
+import dsqlsim.report.Confirmation;
+import dsqlsim.report.ExpectationResult;
+import dsqlsim.report.Verdict;
 import dsqlsim.report.WorstCase;
 import dsqlsim.run.play.Options;
 import java.util.ArrayList;
@@ -92,19 +95,23 @@ final class ComparisonSchedule {
                 rows.stream().flatMap(each -> each.planner.first().stream()).toList();
         first = scheduler.run(tasks.size(), i -> planned(tasks.get(i), replicationShare / tasks.size()));
         if (early != null) {
-            early.accept(composition.of(first, List.of(), 1));
+            early.accept(composition.of(first, List.of(), 1, null));
         }
     }
 
     private Comparison composed() {
         List<DesignRun> all = new ArrayList<>();
         List<StrikeCase> verdicts = new ArrayList<>();
+        Confirmation confirmation = null;
         for (ArchitectureRow row : rows) {
             all.addAll(row.runs);
             verdicts.addAll(row.judged());
+            if (row.confirmation != null) {
+                confirmation = row.confirmation;
+            }
         }
         all.sort(Comparator.comparingInt(each -> each.task().replication()));
-        return composition.of(all, verdicts, rules.repeat);
+        return composition.of(all, verdicts, rules.repeat, confirmation);
     }
 
     private DesignRun planned(Task task, double share) {
@@ -129,6 +136,9 @@ final class ComparisonSchedule {
         /** Null until they are final. */
         private List<StrikeCase> verdicts;
 
+        /** Null unless this is the scenario's own architecture, and further seeds have tested its expectations. */
+        Confirmation confirmation;
+
         private boolean reported;
 
         /** The comparison of only this architecture; null until it is reported, or if a simulation failed. */
@@ -152,8 +162,26 @@ final class ComparisonSchedule {
                     progress.advance(verdictShare / rows.size() / judged.size());
                     return verdict;
                 });
+                confirmation = confirmed();
             }
             return verdicts;
+        }
+
+        /** Only the first strike has the expectations. A miss of one of its runs is final. */
+        private Confirmation confirmed() {
+            if (!composition.isOwn(planner.fit())
+                    || runs.stream().anyMatch(DesignRun::failed)
+                    || verdicts.stream().anyMatch(each -> each.failed() != null)
+                    || runs.getFirst().kept().first().limits().readings().isEmpty()) {
+                return null;
+            }
+            List<ExpectationResult> judged =
+                    composition.only(planner.fit()).of(runs, verdicts, rules.repeat, null).results().stream()
+                            .flatMap(each -> each.expectations().stream())
+                            .toList();
+            return judged.stream().anyMatch(each -> each.verdict() != Verdict.MET)
+                    ? null
+                    : ComparedExpectations.confirm(runs.getFirst(), judged, scheduler.nested());
         }
 
         private List<DesignRun> replicated() {
@@ -194,7 +222,7 @@ final class ComparisonSchedule {
             if (!reported) {
                 boolean failed = judged().stream().anyMatch(each -> each.failed() != null)
                         || runs.stream().anyMatch(DesignRun::failed);
-                alone = failed ? null : composition.only(planner.fit()).of(runs, verdicts, rules.repeat);
+                alone = failed ? null : composition.only(planner.fit()).of(runs, verdicts, rules.repeat, confirmation);
                 reported = true;
                 progress.judged(planner.fit().architecture().name(), alone);
             }

@@ -72,10 +72,12 @@ public record ConfirmedRun(
         if (found.worst() != null) {
             WorstSeed run = found.worst();
             RunResult worst = worstRun(stated.run().seed(), run);
-            String cause = Summarizer.summaryOf(worst).cause().stream().findFirst().orElse(null);
+            String cause =
+                    Summarizer.summaryOf(worst).cause().stream().findFirst().orElse(null);
             found = found.withWorst(new WorstSeed(run.seed(), run.duration(), Gist.outcome(worst), cause));
         }
-        return new ConfirmedVerdicts(found).in(stated).toBuilder().confirmation(found).build();
+        return new ConfirmedVerdicts(found)
+                .in(stated).toBuilder().confirmation(found).build();
     }
 
     /** Returns true if no stated run failed a limit that is asked for. A result that fails for another reason can still pass those. */
@@ -98,7 +100,9 @@ public record ConfirmedRun(
             throws InterruptedException {
         boolean onlyLimitsFail = stated.expectations().stream()
                 .filter(each -> each.verdict() != Verdict.MET)
-                .allMatch(each -> limits.getFirst().of(StatedLimit.expectation(each.text())).isPresent());
+                .allMatch(each -> limits.getFirst()
+                        .of(StatedLimit.expectation(each.text()))
+                        .isPresent());
         if (scenario.repeat() == 1
                 || !onlyLimitsFail
                 || VerdictRules.isViolated(stated)

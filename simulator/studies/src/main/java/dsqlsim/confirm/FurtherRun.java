@@ -47,9 +47,10 @@ record FurtherRun(RunLimits limits, @Nullable Long longerSeconds) {
         RunLimits longer = simulate(brief.lasting(seconds * 1_000_000_000L), firstSeed, seed)
                 .limits();
         List<LimitReading> readings = new ArrayList<>(limits.readings());
-        readings.replaceAll(each -> each.verdict() == Verdict.UNKNOWN && each.limit().kind() != LimitForm.EXPECTATION
-                ? longer.of(each.limit()).orElse(each)
-                : each);
+        readings.replaceAll(
+                each -> each.verdict() == Verdict.UNKNOWN && each.limit().kind() != LimitForm.EXPECTATION
+                        ? longer.of(each.limit()).orElse(each)
+                        : each);
         return new FurtherRun(new RunLimits(limits.events() + longer.events(), limits.seconds(), readings), seconds);
     }
 
@@ -64,7 +65,8 @@ record FurtherRun(RunLimits limits, @Nullable Long longerSeconds) {
     /** Only a limit on what the safety checks count needs them. */
     static Trial simulate(Scenario scenario, long firstSeed, long seed) {
         boolean checks = scenario.expectations().stream()
-                .anyMatch(each -> MetricCatalog.find(each.metric()).orElseThrow().isCountedByChecks());
+                .anyMatch(
+                        each -> MetricCatalog.find(each.metric()).orElseThrow().isCountedByChecks());
         Options options = (checks ? Options.STANDARD : Options.STANDARD.withoutChecks())
                 .among(SeedSeries.repeated(firstSeed, Confirmation.ENOUGH_RUNS).confirming());
         return Runs.trial(scenario, scenario.topology().design(), seed, options);
@@ -76,7 +78,8 @@ record FurtherRun(RunLimits limits, @Nullable Long longerSeconds) {
             return run.of(limit).orElse(new LimitReading(limit, null, null, false, null, null));
         }
         Verdict verdict = VerdictRules.worst(run.readings().stream()
-                .filter(each -> each.limit().equals(limit) || first.of(each.limit()).isEmpty())
+                .filter(each ->
+                        each.limit().equals(limit) || first.of(each.limit()).isEmpty())
                 .map(LimitReading::verdict)
                 .toList());
         return new LimitReading(

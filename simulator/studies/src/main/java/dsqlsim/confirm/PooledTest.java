@@ -71,7 +71,13 @@ record PooledTest(List<LimitReading> readings) {
             duration = (long) Math.ceil(DURATION_ROOM * Math.max(1, factor * factor)) * (long) Math.ceil(runSeconds);
         }
         return new PooledShare(
-                readings.getFirst().steady().kind(), all.attempts(), all.rate(), interval.getFirst(), interval.getLast(), allowed(), duration);
+                readings.getFirst().steady().kind(),
+                all.attempts(),
+                all.rate(),
+                interval.getFirst(),
+                interval.getLast(),
+                allowed(),
+                duration);
     }
 
     private double allowed() {

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param budget the events that all further runs may use
  * @param progress receives the finished share of the points; may be null
  */
-public record SweepConfirmation(long budget, Tasks tasks, @Nullable DoubleConsumer progress) {
+public record SweepConfirmation(
+        long budget, Tasks tasks, @Nullable DoubleConsumer progress) {
 
     /** Makes no further run, so that the doubts about chance decide. */
     public static final SweepConfirmation NONE = new SweepConfirmation(0, Tasks.IN_TURN, null);
@@ -41,7 +42,10 @@ public record SweepConfirmation(long budget, Tasks tasks, @Nullable DoubleConsum
      * @param listed false if no further run was allowed or wanted, so that the result does not list it
      * @param worst the account of the worst seed; null without one
      */
-    record ConfirmedPoint(Confirmation confirmation, boolean listed, @Nullable RunAccount worst) {
+    record ConfirmedPoint(
+            Confirmation confirmation,
+            boolean listed,
+            @Nullable RunAccount worst) {
 
         /** Returns a point's summary with the confirmed status, and with the cause and the command of the worst seed. */
         StudySummary in(StudySummary stated) {

@@ -81,7 +81,8 @@ final class ChanceReach {
                 || action.targets().stream()
                         .allMatch(each -> each.isPlace()
                                 ? !each.region().equals(clients.region())
-                                        && !each.region().equals(clients.routing().home())
+                                        && !each.region()
+                                                .equals(clients.routing().home())
                                 : action instanceof Crash && INNER_ROLES.contains(each.role()));
         return spared ? 0 : Math.min(clients.timeoutNanos(), clients.deadlineNanos()) / 1e9;
     }

@@ -26,7 +26,8 @@ record ClearLimits(FinishedRun run, Measures measures, List<FaultResult> faults,
     private static final double UNSEEN_STALL_SECONDS = 1;
 
     boolean rto(FaultResult fault) {
-        return fitsDowntime(fault.findings().evidence().rto().most(), fault.objective().rto());
+        return fitsDowntime(
+                fault.findings().evidence().rto().most(), fault.objective().rto());
     }
 
     /** An exposure is the loss at the worst moment, so it depends little on the seed. */
@@ -74,9 +75,8 @@ record ClearLimits(FinishedRun run, Measures measures, List<FaultResult> faults,
     /** Returns false for a metric that is no share and no percentile. */
     private boolean fitsShare(Expectation limit, double furtherBad) {
         return measures.badSamples(limit.metric(), limit.arguments(), limit.phase(), limit.value())
-                .filter(each -> ROOM * each.sample().rate()
-                                + furtherBad / each.sample().effectiveAttempts()
-                        <= each.allowed())
+                .filter(each ->
+                        ROOM * each.sample().rate() + furtherBad / each.sample().effectiveAttempts() <= each.allowed())
                 .isPresent();
     }
 

@@ -66,7 +66,8 @@ public final class LimitReadings {
         List<LimitReading> all = new ArrayList<>();
         for (FaultResult fault : faults) {
             if (fault.objective() != null && fault.objective().rto() != null) {
-                LimitFigure figure = ofObjective(fault.findings().evidence().rto(), fault.objective().rto());
+                LimitFigure figure = ofObjective(
+                        fault.findings().evidence().rto(), fault.objective().rto());
                 StatedLimit limit = new StatedLimit(LimitForm.RTO, fault.id());
                 all.add(reading(limit, figure, clear.rto(fault), null, chance.firstAboutRto(fault)));
             }

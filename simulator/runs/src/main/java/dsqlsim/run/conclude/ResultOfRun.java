@@ -107,7 +107,8 @@ public final class ResultOfRun {
         long offered = workloads.stream()
                 .mapToLong(each -> each.transactions().offered())
                 .sum();
-        boolean confirmed = of.options().series() != null && of.options().series().confirmed();
+        boolean confirmed =
+                of.options().series() != null && of.options().series().confirmed();
         Predicate<Doubt> deferred = each -> confirmed && each.kind().isAboutChance();
         DoubtedLimits doubted = new DoubtedLimits(doubts, offered, deferred.negate());
         List<FaultResult> faults =
