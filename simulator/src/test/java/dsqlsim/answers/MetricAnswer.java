@@ -45,7 +45,7 @@ record MetricAnswer(double low, double high, double proven, double possible, Cer
         return whole == 0 ? UNOBSERVED : between((double) part / whole, (double) part / whole);
     }
 
-    /** Returns the answer for a statistic of durations in nanoseconds, with the ages of the unfinished ones. */
+    /** Returns the answer for a statistic of durations in nanoseconds, with the ages of the unfinished ones. If one hangs, all may last for ever. */
     static MetricAnswer ofDurations(String statistic, List<Long> finished, List<Long> open, boolean hangs) {
         double value = statistic(statistic, finished.stream());
         double bound = statistic(statistic, Stream.concat(finished.stream(), open.stream()));
@@ -54,13 +54,20 @@ record MetricAnswer(double low, double high, double proven, double possible, Cer
         }
         double digits = statistic.startsWith("p") ? 1.001 : 1;
         double least = finished.isEmpty() ? bound : Math.max(value, bound);
-        double late = finished.isEmpty()
-                ? -1
-                : !hangs ? Double.POSITIVE_INFINITY : statistic.equals("max") ? value : Math.max(3 * value, value + 1);
-        Certainty certainty = least > late * digits
-                ? Certainty.HANGING
-                : least * digits > late ? Certainty.MAYBE_OPEN : Certainty.FINAL;
-        return new MetricAnswer(value, value * digits, least, least * digits, certainty);
+        double most = hangs || finished.isEmpty()
+                ? statistic(
+                        statistic,
+                        Stream.concat(finished.stream(), open.stream().map(_ -> Long.MAX_VALUE)))
+                : least;
+        boolean endless = most > Long.MAX_VALUE / 1e9 / (finished.size() + open.size() + 1);
+        return endless
+                ? new MetricAnswer(value, value * digits, least, least * digits, Certainty.HANGING)
+                : new MetricAnswer(
+                        value,
+                        value * digits,
+                        least,
+                        most * digits,
+                        most > 1.01 * least ? Certainty.UNDECIDED : Certainty.FINAL);
     }
 
     private static double statistic(String name, Stream<Long> nanos) {

@@ -135,18 +135,26 @@ final class ClientMetrics {
                 .compared(title, topic);
     }
 
-    /** Returns null unless unfinished waits raise a statistic. It has no upper bound if late waits determine it. */
+    /**
+     * Returns the values that a statistic can have once the unfinished waits have ended; null if they leave it unchanged. If one of them
+     * hangs, the younger ones can hang too.
+     */
     private static MeasuredRange withOpenWaits(Latency series, String statistic, double tail) {
         Double finished = series.statistic(statistic, tail);
-        Double least = series.withOpen().statistic(statistic, tail);
-        if (least == null || (finished != null && least <= finished)) {
-            return null;
+        Double soFar = series.withOpen().statistic(statistic, tail);
+        if (finished == null) {
+            return soFar == null ? null : MeasuredRange.atLeast(soFar);
         }
-        boolean hangs = finished == null
-                || (series.hangs()
-                        && (statistic.equals("max")
-                                || LatencyLimits.isLate((long) (finished * 1e9), (long) (least * 1e9))));
-        return hangs ? MeasuredRange.atLeast(least) : MeasuredRange.exactly(least);
+        double least = Math.max(finished, soFar);
+        boolean raised = statistic.equals("max")
+                ? least > finished
+                : LatencyLimits.isLate((long) (finished * 1e9), (long) (least * 1e9));
+        double most = switch (series.worstOpen()) {
+            case ORDINARY -> least;
+            case LONG -> raised ? Double.POSITIVE_INFINITY : least;
+            case HANGING -> Math.max(least, series.withEndlessOpen(statistic, tail));
+        };
+        return most == finished ? null : new MeasuredRange(least, most);
     }
 
     /** The metrics of a series of times, one for each of its statistics. */

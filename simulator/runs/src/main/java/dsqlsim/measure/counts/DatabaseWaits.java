@@ -1,5 +1,6 @@
 package dsqlsim.measure.counts;
 
+import dsqlsim.measure.counts.Latency.OpenWait;
 import dsqlsim.measure.plan.SampleWeights;
 import dsqlsim.txn.WaitKind;
 import java.util.ArrayList;
@@ -31,9 +32,14 @@ public final class DatabaseWaits {
 
     /** Records a wait that is unfinished at the end of the run, in the phases of {@code countedAt}. */
     public void recordOpen(WaitKind kind, int region, long since, long countedAt, long now) {
+        int place = kind.regional ? region : 0;
+        long marginNanos = OutageRules.RULES.windowNanos();
+        long nanos = now - since;
+        OpenWait state = nanos > latency(Phases.BEFORE, kind, place).maxNanos() + marginNanos
+                ? OpenWait.HANGING
+                : nanos > marginNanos ? OpenWait.LONG : OpenWait.ORDINARY;
         for (int phase : phases.timedAt(countedAt)) {
-            latency(phase, kind, kind.regional ? region : 0)
-                    .recordOpen(now - since, weights.at(since), now - since > OutageRules.RULES.windowNanos());
+            latency(phase, kind, place).recordOpen(nanos, weights.at(since), state);
         }
     }
 

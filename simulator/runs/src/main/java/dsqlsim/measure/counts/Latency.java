@@ -28,7 +28,17 @@ public final class Latency {
     /** The waits that were unfinished at the end of the run; null without any. They are no samples. */
     private Latency open;
 
-    private boolean hangs;
+    private OpenWait worstOpen = OpenWait.ORDINARY;
+
+    /** The states of an unfinished wait, from the best to the worst. */
+    public enum OpenWait {
+        /** It is expected to end like the finished waits. */
+        ORDINARY,
+        /** It is long, but normal operation has such waits too. */
+        LONG,
+        /** It has outlasted the waits of normal operation, so nothing limits its length. */
+        HANGING
+    }
 
     void record(long nanos) {
         record(nanos, 1);
@@ -47,14 +57,24 @@ public final class Latency {
     }
 
     /** Records the age of an unfinished wait. */
-    public void recordOpen(long nanos, long weight, boolean late) {
+    public void recordOpen(long nanos, long weight, OpenWait state) {
         open().record(nanos, weight);
-        hangs |= late;
+        worstOpen = state.compareTo(worstOpen) > 0 ? state : worstOpen;
     }
 
-    /** Returns true if an unfinished wait is late. */
-    public boolean hangs() {
-        return hangs;
+    /** Returns the worst state of an unfinished wait. */
+    public OpenWait worstOpen() {
+        return worstOpen;
+    }
+
+    /** Returns the value of a statistic if no unfinished wait ever ends. It is infinite if those waits determine it. */
+    public double withEndlessOpen(String statistic, double tail) {
+        long endless = 2 * max + 1;
+        Latency all = new Latency();
+        all.add(this);
+        all.record(endless, all.open().count);
+        double value = all.statistic(statistic, tail);
+        return statistic.equals("mean") || value >= seconds(endless) ? Double.POSITIVE_INFINITY : value;
     }
 
     private Latency open() {
@@ -75,7 +95,7 @@ public final class Latency {
     void add(Latency other) {
         if (other.open != null) {
             open().add(other.open);
-            hangs |= other.hangs;
+            worstOpen = other.worstOpen.compareTo(worstOpen) > 0 ? other.worstOpen : worstOpen;
         }
         if (other.count > 0) {
             histogram.add(other.histogram);
@@ -90,12 +110,16 @@ public final class Latency {
     void clear() {
         histogram.clear();
         open = null;
-        hangs = false;
+        worstOpen = OpenWait.ORDINARY;
         count = 0;
         sum.clear();
         squares.clear();
         min = Long.MAX_VALUE;
         max = 0;
+    }
+
+    long maxNanos() {
+        return max;
     }
 
     public long count() {

@@ -76,7 +76,7 @@ public final class Tally {
 
     /** Records the age of an operation that is unanswered at the end of the run. */
     public void recordOpen(Operation operation, long nanos, long weight, boolean late) {
-        own(operation.ordinal()).recordOpen(nanos, weight, late);
+        own(operation.ordinal()).recordOpen(nanos, weight, late ? Latency.OpenWait.HANGING : Latency.OpenWait.ORDINARY);
     }
 
     /** The commit latency of transactions that neither write nor lock. */
