@@ -35,9 +35,7 @@ class FoundSystemsTest {
     @ParameterizedTest
     @ValueSource(longs = {464913713465909569L, 1, 2, 3, 4, 5})
     void aQuietTimeDividesAnOutageOfNewConnections(long seed) throws Exception {
-        String text = StoredSystem.read("limitations/end-of-a-connection-outage")
-                .system()
-                .withFault();
+        String text = StoredSystem.read("end-of-a-connection-outage").system().withFault();
         assertThat(new LoggedRun(text, "seed=" + seed)
                         .result
                         .faults()
@@ -584,7 +582,20 @@ class FoundSystemsTest {
 
     @Test
     void laterAttemptsCompleteTheWindowOfAConnectionOutage() throws Exception {
-        new LongerRunTest().checkStored("limitations/end-of-a-connection-outage");
+        new LongerRunTest().checkStored("end-of-a-connection-outage");
+    }
+
+    /** The last attempt to connect ends at 24.53 s, and an earlier one at 24.57 s. The next one comes at 166 s. */
+    @ParameterizedTest
+    @CsvSource({"120s, 4500ms, MISSED", "120s, 4550ms, UNKNOWN", "120s, 4600ms, MET", "200s, 4550ms, MET"})
+    void aMissByLessThanTheResolutionIsUnknown(String duration, String limit, Verdict expected) throws Exception {
+        // This run is one of a series, so no doubt about chance applies.
+        String text = StoredSystem.read("end-of-a-connection-outage").system().withFault()
+                + "objectives: {rto: %s}\nexpect: [rto <= %1$s]\nrepeat: 20\n".formatted(limit);
+        RunResult result = new LoggedRun(text, "duration=" + duration).result;
+
+        assertThat(result.faults().get(0).objective().rtoVerdict()).isEqualTo(expected);
+        assertThat(result.expectations().get(0).verdict()).isEqualTo(expected);
     }
 
     @Test

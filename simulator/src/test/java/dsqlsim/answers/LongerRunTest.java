@@ -50,6 +50,10 @@ class LongerRunTest implements AnswerProperty {
             requireSameMisses(brief, run);
             List.of(brief.result, shorter.result, usual).forEach(each -> requireLastingPasses(each, run.result));
         }
+        if (faults.size() == 1 && run.result.faults().size() == 1) {
+            requireSameCloseMiss(
+                    system, faults.get(0).downtime(), run.result.faults().get(0).downtime());
+        }
         if (cut.size() == 1 && run.result.faults().size() == 1) {
             requireLowerBound(cut.get(0).downtime(), run.result.faults().get(0).downtime());
         }
@@ -65,6 +69,21 @@ class LongerRunTest implements AnswerProperty {
             if (shorter.result.expectations().get(i).verdict() == Verdict.MISSED) {
                 assertThat(limit.verdict()).as(limit.text()).isEqualTo(Verdict.MISSED);
             }
+        }
+    }
+
+    /** If a longer run measures less downtime, the shorter one must not miss an objective between the two figures. */
+    private static void requireSameCloseMiss(UserSystem system, Extent shorter, Extent longer) throws Exception {
+        // A limit below a second would lower the latency margin.
+        if (shorter.is(ExtentKind.MEASURED)
+                && longer.is(ExtentKind.MEASURED)
+                && longer.seconds() > 1
+                && shorter.seconds() > longer.seconds() + 0.002) {
+            long millis = Math.round(500 * (shorter.seconds() + longer.seconds()));
+            LoggedRun run = new LoggedRun(system.withFault() + UserSystem.objectives("rto: " + millis + "ms"));
+            assertThat(run.result.faults().get(0).objective().rtoVerdict())
+                    .as("the verdict on %d ms, which a longer run meets", millis)
+                    .isNotEqualTo(Verdict.MISSED);
         }
     }
 

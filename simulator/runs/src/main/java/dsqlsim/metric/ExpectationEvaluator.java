@@ -66,6 +66,13 @@ public final class ExpectationEvaluator {
         }
         boolean isFinal = value != null && range.least() == value && range.most() == value;
         Verdict verdict = expected.judge(range);
+        if (verdict == Verdict.MISSED && expected.metric().endsWith("rto")) {
+            double least = measures.resolvedRto(expected.metric(), expected.arguments(), expected.phase());
+            if (least > 0 && expected.bound().test(least)) {
+                String found = Figures.duration(least) + " to " + Figures.duration(range.least());
+                return result(expected, value, Verdict.UNKNOWN, found + "; a higher rate of requests would decide");
+            }
+        }
         return isFinal ? result(expected, value, verdict, null) : ofRange(expected, value, verdict, range);
     }
 

@@ -174,6 +174,11 @@ public final class Measures {
         return null;
     }
 
+    /** Returns the least value of {@code rto} or {@code endpoint-rto} that the intervals between requests allow. */
+    double resolvedRto(String metric, List<String> arguments, String phase) {
+        return RecoveryMetrics.resolvedRto(part(arguments, phase), metric.equals("rto"));
+    }
+
     /** The ids of the scenario's faults, and of the operations that were measured like faults. */
     List<String> faultIds() {
         List<String> ids = new ArrayList<>();

@@ -138,8 +138,7 @@ final class RecoveryMetrics {
 
     /** Returns a lower bound if a longer run could add to a downtime; otherwise null. An unrestored mistake has no end. */
     private static MeasuredRange unconfirmed(RunPart part, boolean ofClients, Double seconds) {
-        Predicate<SeriesId> asked = each -> each.ofClients() == ofClients
-                && isAsked(part, part.recorder.plan.regions().get(each.place()), each.operation());
+        Predicate<SeriesId> asked = asked(part, ofClients);
         boolean open = false;
         boolean endless = seconds != null && seconds.isInfinite();
         double least = seconds == null || endless ? 0 : seconds;
@@ -154,6 +153,18 @@ final class RecoveryMetrics {
             least = Math.max(least, times.leastSeconds(asked));
         }
         return open ? MeasuredRange.atLeast(least) : null;
+    }
+
+    /** Returns the least downtime that the intervals between requests allow. */
+    static double resolvedRto(RunPart part, boolean ofClients) {
+        return part.faults().stream()
+                .mapToDouble(fault -> recovery(part, fault).times().resolvedSeconds(asked(part, ofClients)))
+                .reduce(0, Math::max);
+    }
+
+    private static Predicate<SeriesId> asked(RunPart part, boolean ofClients) {
+        return each -> each.ofClients() == ofClients
+                && isAsked(part, part.recorder.plan.regions().get(each.place()), each.operation());
     }
 
     private static Double worst(RunPart part, Function<RecoveryTimes, List<RecoveryTime>> times) {

@@ -292,7 +292,7 @@ final class FailureGenerator implements SystemFailures {
                 dice -> Map.of("impair", plus(sides, "loss", severe(dice, "loss", spared, choices))));
         add("flapping", name, cut, false, dice -> {
             int down = briefSeconds(dice, cut);
-            // Outages less than 10 s apart are measured as one, however well the system recovers from each.
+            // Outages less than 10 s apart can be measured as one if too few requests separate them.
             int every = down + dice.between("up", 15, 30);
             String count = String.valueOf(Math.max(3, 150 / every));
             return Draft.entries("for", down + "s", "every", every + "s", "count", count, "partition", sides);

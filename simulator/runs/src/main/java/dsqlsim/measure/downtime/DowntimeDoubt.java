@@ -12,7 +12,7 @@ import dsqlsim.report.OpenQuestions.RtoDoubt;
 record DowntimeDoubt(DoubtKind kind, SeriesId series, double amount) {
     boolean isSilence() {
         return switch (kind) {
-            case ALL_SILENT, SERIES_SILENT, SILENT_BEFORE_OUTAGE, SILENT_AFTER_OUTAGE -> true;
+            case ALL_SILENT, SERIES_SILENT, SILENT_BEFORE_OUTAGE, SILENT_AFTER_OUTAGE, UNRESOLVED_END -> true;
             default -> false;
         };
     }
@@ -38,6 +38,8 @@ record DowntimeDoubt(DoubtKind kind, SeriesId series, double amount) {
         SILENT_BEFORE_OUTAGE,
         /** The outage may have ended in a silence before the next served request. */
         SILENT_AFTER_OUTAGE,
+        /** The downtime exceeds the objective by less than the time to which requests show the ends of its outages. */
+        UNRESOLVED_END,
         /** The outage may have ended in a silence before the end of the run. */
         SILENT_AT_END,
         /** The run ended a time after the injection, too early to show an outage. */

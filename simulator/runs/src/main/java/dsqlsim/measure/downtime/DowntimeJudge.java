@@ -200,6 +200,7 @@ final class DowntimeJudge {
         long shownNanos = 0;
         long certainNanos = 0;
         long silenceNanos = 0;
+        long unresolvedNanos = 0;
         int otherFault = -1;
         for (Charge each : occurrence) {
             ServiceOutage outage = each.outage();
@@ -211,6 +212,7 @@ final class DowntimeJudge {
             if (outage.ended()) {
                 silenceNanos += outage.nanos() - shown;
                 silenceNanos += pauseNanos(outage.to());
+                unresolvedNanos += Math.max(0, certain - outage.nanosUntil(outage.lastEvidence()));
             }
             shownNanos += shown;
             certainNanos += certain;
@@ -227,6 +229,10 @@ final class DowntimeJudge {
         boolean decisive = allows(first.nanos()) && !allows(first.to() - injection.at());
         if (decisive && series.carriesMix() && followsSilence(delayNanos, injection)) {
             doubts.add(doubt(DoubtKind.SILENT_BEFORE_OUTAGE, delayNanos));
+        }
+        if (!allows(certainNanos) && allows(certainNanos - unresolvedNanos)) {
+            doubts.add(doubt(DoubtKind.UNRESOLVED_END, unresolvedNanos));
+            return certainNanos - unresolvedNanos;
         }
         return certainNanos;
     }

@@ -80,8 +80,8 @@ public record FaultRecovery(
     private static SeriesDowntime judge(RunOutages run, int fault, MeasuredSeries series, Charges charges) {
         FaultEntry entry = run.plan().faults().get(fault);
         SeriesId id = series.id();
-        SeriesCharges charged = new SeriesCharges(id, charges.of(series, series.outages(), id.ofClients()))
-                .withPauses(series.profile());
+        SeriesCharges charged =
+                new SeriesCharges(id, charges.of(series, series.outages(), id.ofClients())).withPauses(series);
         List<Exposure> exposures = new ArrayList<>();
         for (Injection each : run.injectionsOf(fault)) {
             long at = each.at();

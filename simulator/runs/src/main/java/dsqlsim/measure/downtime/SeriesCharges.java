@@ -5,6 +5,7 @@ import static dsqlsim.measure.counts.OutageRules.RULES;
 import dsqlsim.measure.counts.FaultWindows;
 import dsqlsim.measure.counts.FaultWindows.Injection;
 import dsqlsim.measure.downtime.Attribution.Charge;
+import dsqlsim.measure.outage.MeasuredSeries;
 import dsqlsim.measure.outage.SeriesId;
 import dsqlsim.measure.outage.ServiceOutage;
 import dsqlsim.measure.outage.ServiceProfile;
@@ -79,10 +80,11 @@ record SeriesCharges(SeriesId series, List<Charge> charges) {
     }
 
     /**
-     * Joins the outages of one injection that are less than 10 s apart. The detectors keep them apart if another fault begins in the pause,
-     * but that fault did not end the first outage or cause the second alone.
+     * Joins the outages of one injection that are less than 10 s apart, unless requests were served in the pause. The detectors keep them
+     * apart if another fault begins in the pause, but that fault did not end the first outage or cause the second alone.
      */
-    SeriesCharges withPauses(ServiceProfile profile) {
+    SeriesCharges withPauses(MeasuredSeries measured) {
+        ServiceProfile profile = measured.profile();
         List<Charge> all = new ArrayList<>();
         for (Charge each : charges) {
             Charge last = all.isEmpty() ? null : all.get(all.size() - 1);
@@ -92,10 +94,12 @@ record SeriesCharges(SeriesId series, List<Charge> charges) {
                         .toList();
                 ServiceOutage whole = profile.part(
                         each.outage(), last.outage().from(), each.outage().to());
-                all.set(all.size() - 1, new Charge(whole, causes, FaultWindows.NEVER));
-            } else {
-                all.add(each);
+                if (!measured.hasServedPause(whole)) {
+                    all.set(all.size() - 1, new Charge(whole, causes, FaultWindows.NEVER));
+                    continue;
+                }
             }
+            all.add(each);
         }
         return new SeriesCharges(series, all);
     }
@@ -126,6 +130,16 @@ record SeriesCharges(SeriesId series, List<Charge> charges) {
     /** Returns the downtime of the worst occurrence; {@link FaultWindows#NEVER} if it did not end. */
     long nanos() {
         return nanos(worst());
+    }
+
+    /** Returns that downtime if each outage ended with its last evidence. */
+    long resolvedNanos() {
+        return occurrences().stream()
+                .mapToLong(all -> nanos(all)
+                        - all.stream()
+                                .mapToLong(each -> each.outage().unresolvedNanos())
+                                .sum())
+                .reduce(0, Math::max);
     }
 
     private static long nanos(List<Charge> occurrence) {

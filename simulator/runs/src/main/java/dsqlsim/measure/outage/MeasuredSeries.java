@@ -56,4 +56,9 @@ public record MeasuredSeries(
     public long firstRequest(long injectedAt) {
         return firstRequests.get(injectedAt);
     }
+
+    /** Returns true if a period of several outages has a pause in which requests were served. */
+    public boolean hasServedPause(ServiceOutage joined) {
+        return found.pauses().divided(joined).size() > 1;
+    }
 }

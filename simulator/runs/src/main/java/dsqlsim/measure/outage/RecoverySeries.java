@@ -7,6 +7,7 @@ import dsqlsim.measure.counts.FaultWindows;
 import dsqlsim.measure.counts.Latency.Histogram;
 import dsqlsim.measure.counts.Period;
 import dsqlsim.measure.counts.Phases;
+import dsqlsim.measure.outage.RequestJudge.Lapse;
 import dsqlsim.measure.outage.RequestJudge.SearchRules;
 import dsqlsim.measure.outage.SeriesId.SeriesSource;
 import dsqlsim.measure.plan.MeasurePlan;
@@ -245,7 +246,7 @@ final class RecoverySeries {
         if (!known()) {
             ServiceProfile none =
                     new ServiceProfile(new ServiceGrid(0, 0, 0), windows, Sample.EMPTY, rules, end, List.of());
-            SeriesOutages found = new SeriesOutages(none, List.of(), List.of(), List.of());
+            SeriesOutages found = SeriesOutages.join(none, List.of(), List.of(), List.of(), List.of(), List.of());
             NormalService idle = NormalService.before(Sample.EMPTY, Sample.EMPTY, 0);
             return new MeasuredSeries(
                     id, false, found, 0, List.of(), List.of(), firstRequests, waits, idle, trend, List.of());
@@ -267,13 +268,14 @@ final class RecoverySeries {
             boolean late = each.from() - windows.last(each.from()) > rules.withinNanos();
             return !read.explains(each.sample(), state) && !(late && read.hasBursts(state));
         };
+        List<Lapse> lapses = requests.provenLapses(normal.sample(), needsFault);
         ServiceProfile profile = new ServiceProfile(
                 requests.grid(),
                 windows,
                 normal.sample(),
                 rules,
                 end,
-                requests.badWindows(normal.sample(), needsFault));
+                SeriesOutages.bridged(lapses.stream().map(Lapse::outage).toList(), requests.grid(), windows));
         // A pool decides when it connects, so a share of its attempts means little.
         List<ServiceOutage> shares = id.carriesConnections()
                 ? List.of()
@@ -281,7 +283,8 @@ final class RecoverySeries {
         return new MeasuredSeries(
                 id,
                 true,
-                SeriesOutages.join(profile, shares, requests.stalls(stalls), transactions),
+                SeriesOutages.join(
+                        profile, lapses, shares, requests.stalls(stalls), requests.slow.history(), transactions),
                 requests.limits.limitOf(before.medianNanos()),
                 before.mediansNanos(unseen),
                 measurement.times.slower(before.p95()),

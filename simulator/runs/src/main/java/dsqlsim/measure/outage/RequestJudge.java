@@ -32,6 +32,14 @@ final class RequestJudge {
     record SearchRules(
             LatencyLimits limits, long windowNanos, double share, boolean endsAtEvidence, boolean onDemand) {}
 
+    /** A lapse, with the requests of the series before it. */
+    record Lapse(ServiceOutage outage, Sample before) {
+        /** Returns the requests between an earlier lapse and this one. */
+        Sample requestsSince(Lapse earlier) {
+            return before.minus(earlier.before).minus(earlier.outage.sample());
+        }
+    }
+
     private final OperationLog log;
     private final FaultWindows windows;
     private final SearchRules rules;
@@ -46,7 +54,7 @@ final class RequestJudge {
     private final List<ServiceOutage> lapses = new ArrayList<>();
 
     /** The lapses, and the longer ones that the run without faults may still prove. */
-    private final List<ServiceOutage> candidates = new ArrayList<>();
+    private final List<Lapse> candidates = new ArrayList<>();
     /** The requests of the last seconds before the first fault. */
     private Sample recent = Sample.EMPTY;
 
@@ -144,17 +152,17 @@ final class RequestJudge {
             judge(end);
         }
         if (begun != NONE) {
-            add(evidence() < (log.succeeded(next - 1) ? end : workingAt) - 2 * limits.withinNanos ? evidence() : NEVER);
+            boolean over = evidence() < (log.succeeded(next - 1) ? end : workingAt) - 2 * limits.withinNanos;
+            add(over ? evidence() : NEVER, over ? earliestEnd(next, evidence()) : NEVER);
         }
         grid.finish(end);
     }
 
-    /** Returns the periods of bad windows, in order: the lapses, with the pauses between them. The run must be over. */
-    List<ServiceOutage> badWindows(Sample usual, Predicate<ServiceOutage> needsFault) {
-        List<ServiceOutage> proven = candidates.stream()
-                .filter(each -> each.sample().worseThan(usual) && needsFault.test(each))
+    /** Returns the lapses that chance does not explain, in order. The run must be over. */
+    List<Lapse> provenLapses(Sample usual, Predicate<ServiceOutage> needsFault) {
+        return candidates.stream()
+                .filter(each -> each.outage.sample().worseThan(usual) && needsFault.test(each.outage))
                 .toList();
-        return SeriesOutages.bridged(proven, grid, windows);
     }
 
     /** True if a time lies in an outage. It must have been judged {@link #settledNanos} ago. */
@@ -193,7 +201,9 @@ final class RequestJudge {
             }
         } else if (in && isGood(number) && (runEnd - start >= rules.windowNanos || lastWindowConvinces(start))) {
             long end = end(number);
-            add(rules.endsAtEvidence || demandEnded(start) ? Math.min(end, evidence()) : end);
+            add(
+                    rules.endsAtEvidence || demandEnded(start) ? Math.min(end, evidence()) : end,
+                    runEnd - end < rules.windowNanos ? earliestEnd(number, end) : NEVER);
             begun = NONE;
         }
         if (in || !isUndecided(number)) {
@@ -346,20 +356,29 @@ final class RequestJudge {
         return end;
     }
 
-    private Sample since(Sample earlier) {
-        return new Sample(requests - earlier.requests(), unserved - earlier.unserved());
+    /** Returns the earliest end that a longer run can find for the lapse before a request. Each request has at least its own delay. */
+    private long earliestEnd(long number, long end) {
+        long earliest = end;
+        for (long i = number - 1; i < log.next() && log.start(i) < earliest; i++) {
+            earliest = Math.min(earliest, after(i, delay(i)));
+        }
+        return Math.max(begun, earliest);
     }
 
-    /** Keeps the current lapse if it outlasts the latency margin, and chance does not explain it. */
-    private void add(long to) {
-        long lastSeen = Math.min(evidence(), Math.min(to, runEnd));
+    private Sample since(Sample earlier) {
+        return new Sample(requests, unserved).minus(earlier);
+    }
+
+    /** Keeps the current lapse if it outlasts the latency margin, and chance does not explain it. No evidence after {@code provenUntil} counts. */
+    private void add(long to, long provenUntil) {
+        long lastSeen = Math.min(Math.min(evidence(), provenUntil), Math.min(to, runEnd));
         ServiceOutage lapse = new ServiceOutage(begun, to, lastSeen, since(beforeCurrent), Detector.BAD_WINDOWS);
         if (lapse.nanosUntil(runEnd) <= limits.withinNanos) {
             return;
         }
         boolean proven = lapse.sample().worseThan(normal());
         if (proven || lapse.sample().unserved() >= RULES.fewestUnserved()) {
-            candidates.add(lapse);
+            candidates.add(new Lapse(lapse, beforeCurrent));
         }
         if (proven) {
             lapses.add(lapse);

@@ -22,6 +22,10 @@ public record Sample(double requests, double unserved) {
         return new Sample(requests + other.requests, unserved + other.unserved);
     }
 
+    Sample minus(Sample other) {
+        return new Sample(requests - other.requests, unserved - other.unserved);
+    }
+
     /** Returns the independent observations among requests that fail in groups of a size. */
     Sample inGroupsOf(double size) {
         return new Sample(requests / size, unserved / size);
@@ -34,8 +38,12 @@ public record Sample(double requests, double unserved) {
 
     /** The same, but a reference without unserved requests proves only as much as its size allows. */
     public boolean differsFrom(Sample reference) {
-        return share() > reference.share()
-                && plus(reference).entropy() - entropy() - reference.entropy() > RULES.significance();
+        return evidenceAgainst(reference) > RULES.significance();
+    }
+
+    /** Returns the log-likelihood ratio for a higher unserved share than that of a reference; 0 unless the share is higher. */
+    double evidenceAgainst(Sample reference) {
+        return share() > reference.share() ? plus(reference).entropy() - entropy() - reference.entropy() : 0;
     }
 
     /** True if the unserved share is substantially and significantly higher than that of another sample. */

@@ -5,6 +5,7 @@ import static dsqlsim.measure.counts.OutageRules.RULES;
 import dsqlsim.invariant.Invariant;
 import dsqlsim.measure.counts.FaultWindows;
 import dsqlsim.measure.counts.Period;
+import dsqlsim.measure.outage.RequestJudge.Lapse;
 import dsqlsim.measure.outage.ServiceOutage.Detector;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,9 +20,14 @@ import java.util.Set;
  * @param outages the periods in which less than the required share was served. They are ordered, disjoint and inside the run.
  * @param tolerated the lasting partial failures during which the required share was still served
  * @param stalls the periods in which requests waited or failed, and none succeeded
+ * @param pauses has divided the outages
  */
 record SeriesOutages(
-        ServiceProfile profile, List<ServiceOutage> outages, List<ServiceOutage> tolerated, List<Period> stalls) {
+        ServiceProfile profile,
+        List<ServiceOutage> outages,
+        List<ServiceOutage> tolerated,
+        List<Period> stalls,
+        ServedPauses pauses) {
     SeriesOutages {
         outages = List.copyOf(outages);
         tolerated = List.copyOf(tolerated);
@@ -37,13 +43,19 @@ record SeriesOutages(
     }
 
     /**
-     * Joins the periods of the detectors.
+     * Joins the periods of the detectors, and leaves out the pauses in which requests were served.
      *
      * @param profile holds the bad windows, and no stall
+     * @param slow the periods of slow service
      * @param transactions for a region's new connections, the outages of its reads and writes; otherwise empty
      */
     static SeriesOutages join(
-            ServiceProfile profile, List<ServiceOutage> shares, List<Period> stalls, List<SeriesOutages> transactions) {
+            ServiceProfile profile,
+            List<Lapse> lapses,
+            List<ServiceOutage> shares,
+            List<Period> stalls,
+            List<Period> slow,
+            List<SeriesOutages> transactions) {
         List<ServiceOutage> counted = new ArrayList<>(profile.exact());
         List<ServiceOutage> tolerated = new ArrayList<>();
         for (ServiceOutage share : shares) {
@@ -69,16 +81,21 @@ record SeriesOutages(
                 stalled.exact().subList(profile.exact().size(), stalled.exact().size()));
 
         List<ServiceOutage> outages = new ArrayList<>();
-        for (ServiceOutage each : bridged(sorted(all), stalled.grid(), stalled.windows())) {
-            outages.addAll(
-                    transactions.isEmpty() ? List.of(each) : new NeededConnections(stalled, transactions).needed(each));
+        ServedPauses pauses = new ServedPauses(stalled, lapses, stalls, slow);
+        for (ServiceOutage joined : bridged(sorted(all), stalled.grid(), stalled.windows())) {
+            for (ServiceOutage each : pauses.divided(joined)) {
+                outages.addAll(
+                        transactions.isEmpty()
+                                ? List.of(each)
+                                : new NeededConnections(stalled, transactions).needed(each));
+            }
         }
         UnservedTime time = new UnservedTime(stalled, stalls, List.of());
         outages.replaceAll(
                 each -> profile.grid().isClosedLoop() || stalls.stream().anyMatch(each.period()::overlaps)
                         ? time.weighted(each)
                         : each);
-        return new SeriesOutages(stalled, outages, tolerated, stalls);
+        return new SeriesOutages(stalled, outages, tolerated, stalls, pauses);
     }
 
     /** Merges ordered periods that overlap, or between which there is only a pause. */

@@ -208,6 +208,22 @@ public final class ServiceGrid {
         return sample(first, Math.max(first, index(period.to() - width / 2)));
     }
 
+    /** Returns the requests of the cells that lie entirely in a period. */
+    Sample inside(Period period) {
+        return sample(index(period.from()) + 1, index(period.to()) - 1);
+    }
+
+    /** Returns true if the first or the last unserved request of a cell lies in a period. */
+    boolean hasUnserved(Period period) {
+        return Arrays.stream(cells, index(period.from()), index(period.to()) + 1)
+                .anyMatch(each -> period.holds(each.first) || period.holds(each.last));
+    }
+
+    /** Returns the requests per second of normal operation. */
+    double usualRate() {
+        return usualRate;
+    }
+
     /** Returns the requests of all cells that overlap a period, as they were counted. Inferred stalls are ignored. */
     public Sample observed(Period period) {
         return size == 0 ? Sample.EMPTY : original.sample(index(period.from()), index(period.to()));
@@ -257,6 +273,10 @@ public final class ServiceGrid {
 
     boolean isClosedLoop() {
         return clients > 0;
+    }
+
+    boolean hasFewerClientsThan(int count) {
+        return isClosedLoop() && clients < count;
     }
 
     /** True if, on average, at least one client waited in a cell. */

@@ -61,6 +61,11 @@ public record ServiceOutage(long from, long to, long lastEvidence, Sample sample
         return period().nanos();
     }
 
+    /** The last part of a finished outage, in which no request shows whether service was back. */
+    public long unresolvedNanos() {
+        return ended() ? to - lastEvidence : 0;
+    }
+
     /** The length up to the end of the run. */
     public long nanosUntil(long runEnd) {
         return Math.min(to, runEnd) - from;

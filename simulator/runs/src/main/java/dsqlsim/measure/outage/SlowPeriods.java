@@ -119,6 +119,11 @@ final class SlowPeriods {
         return limitNanos;
     }
 
+    /** Returns the times of slow service so far. */
+    List<Period> history() {
+        return List.copyOf(history);
+    }
+
     /** True if service was slow during a gap between successes, or if a kind that the baseline lacks usually takes about as long. */
     boolean mayExplainGap(Period gap) {
         return history.stream().anyMatch(gap::overlaps)
@@ -137,7 +142,7 @@ final class SlowPeriods {
     private void check(long from, long allowedNanos) {
         nextCheck = from + CHECK_EVERY_NANOS;
         long to = from + periodNanos;
-        if (windows.repeatsWithin(from, to)) {
+        if (windows.repeatsWithin(from, to) || stallsAgain(to)) {
             return; // Repeated stalls would look level.
         }
         long lowest = Long.MAX_VALUE;
@@ -158,6 +163,34 @@ final class SlowPeriods {
             // Service is still slow, and a fault has raised the latency by no more than the level before it allows.
             add(from, to, beforeNanos / RULES.latencySpread(), allowedNanos);
         }
+    }
+
+    /**
+     * Returns true if the next request and those of its kind show repeated stalls before a time: late ones alternate with much faster
+     * ones, and none overtakes a late one. Slow service has no fast requests, or serves them beside the slow ones.
+     */
+    private boolean stallsAgain(long to) {
+        long stalledUntil = log.end(next);
+        long waitNanos = stalledUntil - log.start(next);
+        boolean resumed = false;
+        boolean again = false;
+        for (long i = next + 1; i < log.next() && log.start(i) < to; i++) {
+            if (log.kind(i) != log.kind(next) || !log.succeeded(i)) {
+                continue;
+            }
+            if (log.end(i) < stalledUntil - waitNanos / RULES.latencySpread()) {
+                return false;
+            }
+            long nanos = log.end(i) - log.start(i);
+            if (!isLateSuccess(i)) {
+                resumed |= RULES.latencySpread() * nanos < waitNanos;
+            } else if (log.start(i) >= stalledUntil) {
+                again |= resumed;
+                stalledUntil = log.end(i);
+                waitNanos = nanos;
+            }
+        }
+        return again;
     }
 
     private static boolean isLevel(long lowest, long highest) {

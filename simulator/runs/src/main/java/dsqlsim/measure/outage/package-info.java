@@ -7,6 +7,7 @@
  *       whether it is late. {@code WaitRecorder} logs what
  *       unserved requests waited for.
  *   <li>{@code RequestJudge}, {@code LastingShares} and {@code StallFinder} detect bad periods, and {@code SeriesOutages} joins them.
+ *       {@code ServedPauses} takes out the time in which requests were served.
  *   <li>{@code RunOutages} is the immutable result, with one {@code MeasuredSeries} for each series.
  * </ol>
  *

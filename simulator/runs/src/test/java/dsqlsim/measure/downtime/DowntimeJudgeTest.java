@@ -101,6 +101,14 @@ class DowntimeJudgeTest {
                 new Row("a silence after the outage")
                         .outage(100, 160, 108)
                         .isAtLeast(8, "no writes of orders were sent for 52 s after the last failure"),
+                new Row("a miss by less than the wait for the next request")
+                        .outage(100, 120.5, 119.5)
+                        .isAtLeast(
+                                19.5,
+                                "the last 1 s of the downtime decide the verdict, and only more writes of orders would resolve them"),
+                new Row("a miss by more than that wait")
+                        .outage(100, 121.5, 120.5)
+                        .isExactly(21.5),
                 new Row("a silence at the end")
                         .end(160)
                         .outage(100, OPEN, 112)

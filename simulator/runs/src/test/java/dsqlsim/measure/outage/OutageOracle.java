@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The definitions of the three detectors, word for word and without regard to cost. */
 public final class OutageOracle {
@@ -104,8 +105,17 @@ public final class OutageOracle {
         return wait == NEVER ? NEVER : op.start + wait;
     }
 
-    /** The periods of bad windows. */
+    /** The periods of bad windows, with every brief pause between them. */
+    List<Outage> badWindows() {
+        return outages(_ -> true);
+    }
+
+    /** The periods of bad windows, with the brief pauses in which requests clearly kept failing. */
     public List<Outage> outages() {
+        return outages(pause -> pause.unserved() >= 3 && pause.share() >= 0.03);
+    }
+
+    private List<Outage> outages(Predicate<Sample> counts) {
         List<Outage> all = new ArrayList<>();
         long begun = -1;
         int first = 0;
@@ -119,7 +129,7 @@ public final class OutageOracle {
                 for (int j = i + 1; j < ops.size() && ops.get(j).start < end; j++) {
                     end = Math.min(end, answered(j));
                 }
-                add(all, begun, end, ops.subList(first, i));
+                add(all, begun, end, ops.subList(first, i), counts);
                 begun = -1;
             }
         }
@@ -130,7 +140,7 @@ public final class OutageOracle {
                     .max()
                     .orElseThrow();
             boolean over = ops.get(ops.size() - 1).succeeded() && evidence < runEnd - 2 * within;
-            add(all, begun, over ? evidence : NEVER, ops.subList(first, ops.size()));
+            add(all, begun, over ? evidence : NEVER, ops.subList(first, ops.size()), counts);
         }
         return all;
     }
@@ -241,13 +251,14 @@ public final class OutageOracle {
                 decided.size(), decided.stream().filter(op -> !served(op)).count());
     }
 
-    private void add(List<Outage> all, long from, long to, List<Op> inside) {
+    private void add(List<Outage> all, long from, long to, List<Op> inside, Predicate<Sample> counts) {
         if (Math.min(to, runEnd) - from <= within || !sample(inside).worseThan(normal())) {
             return;
         }
         Outage last = all.isEmpty() ? null : all.get(all.size() - 1);
         if (last != null
                 && from - last.to < 10 * SECOND
+                && (from <= last.to || counts.test(between(last.to, from)))
                 && Arrays.stream(injections).noneMatch(at -> last.to <= at && at <= from)) {
             all.remove(last);
             all.add(new Outage(last.from, to));

@@ -45,7 +45,7 @@ class RecoverySeriesTest {
             assertThat(series.known()).as("case %d", i).isEqualTo(oracle.known());
             if (series.known()) {
                 long first = drawn.injections[0];
-                List<OutageOracle.Outage> expected = oracle.outages().stream()
+                List<OutageOracle.Outage> expected = oracle.badWindows().stream()
                         .filter(each -> each.to() > first)
                         .toList();
                 List<ServiceOutage> found = series.profile().exact().stream()

@@ -1,12 +1,3 @@
-# Later connection attempts move the end of this outage by 40 ms, so an objective between the two figures gets either verdict.
-# 18 of 20 seeds meet that objective, and the slowest takes 4.68 s.
-# kind: The intervals between requests limit the resolution of an RTO.
-# check: run --set objectives.rto=4550ms
-# symptom: FAIL
-# symptom: unavailable for 4.57 s
-# check: run --set objectives.rto=4550ms --set duration=200s
-# symptom: PASS
-# symptom: unavailable for 4.53 s
 # seed: 613010571
 # features: {"application":"hosted","architecture":"self-managed","fault":"impair","length":"repeating","loop":"closed","mix":"reads","pool":"default","retry":"default","standby":"sync","timeout":"attempt","workloads":"two"}
 # draws: ["66"]

@@ -1,0 +1,96 @@
+package dsqlsim.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.Verdict;
+import dsqlsim.testing.Campaign;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The downtime of repeated stalls is their sum, whatever the seed, the load and the pause between them are. */
+@Tag("slow")
+class EqualStallsTest {
+    /** Each attempt of the schema change stalls requests until its lock timeout. */
+    private static final String MIGRATION = """
+            dsqlsim: 1
+            duration: 100s
+            topology: {architecture: aurora-multi-az, regions: [eu-central-1]}
+            workload:
+              - {name: web, %s, transactions: [{name: write, reads: 1, writes: 2}, {name: read, reads: 1}], timeout: 5s}
+            faults: [{at: 20s, %sschema-change: {lock-timeout: %dms, retry-after: %dms}}]
+            objectives: {rto: 15s}
+            """;
+
+    private static FaultResult migration(String load, String length, int stallMillis, int pauseMillis, long seed)
+            throws Exception {
+        return new LoggedRun(MIGRATION.formatted(load, length, stallMillis, pauseMillis), "seed=" + seed)
+                .result
+                .faults()
+                .get(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "7362829879996951220"})
+    void fiveStallsOfTwoSecondsAreTenSeconds(long seed) throws Exception {
+        assertThat(migration("arrivals: 30/s", "for: 60s, ", 2_000, 10_000, seed)
+                        .downtime()
+                        .seconds())
+                .isBetween(9.5, 10.1);
+    }
+
+    /** Without an end, the stalls would exceed any objective in a longer run. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "'for: 60s, ' | 500 | MISSED",
+                "'for: 60s, ' | 3000 | MISSED",
+                "'for: 1h, ' | 5000 | MISSED",
+                "'for: 1h, ' | 10000 | UNKNOWN"
+            })
+    void flappingServiceDoesNotPass(String length, int pauseMillis, Verdict expected) throws Exception {
+        assertThat(migration("arrivals: 30/s", length, 2_000, pauseMillis, 1)
+                        .objective()
+                        .rtoVerdict())
+                .isEqualTo(expected);
+    }
+
+    @Test
+    @Tag("campaign")
+    void holds() throws Exception {
+        List<String> wrong = new ArrayList<>();
+        long first = 1_000_000 * Long.getLong("dsqlsim.answers.seed", 0);
+        for (long seed = first; seed < first + Campaign.size(12, 200, 2_000); seed++) {
+            FeatureChoices choices = new FeatureChoices(seed, Map.of());
+            String load = choices.any(
+                    "arrivals: 5/s",
+                    "arrivals: 10/s",
+                    "arrivals: 30/s",
+                    "arrivals: 100/s",
+                    "clients: {count: 3, think: 200ms}",
+                    "clients: {count: 20, think: 500ms}");
+            int stall = choices.between(2_000, 4_000);
+            int pause = choices.between(0, 2) == 0 ? 10_000 : choices.between(500, 14_000);
+            int count = Math.min(choices.between(2, 8), 60_000 / (stall + pause));
+            String length = "for: " + (count * (stall + pause) - 100) + "ms, ";
+            double seconds =
+                    migration(load, length, stall, pause, seed).downtime().seconds();
+            // A stall shows only from its first request on. Three clients can all wait in reads, so that writes miss a
+            // stall.
+            double least = (load.contains("count: 3") ? count / 2.0 : count) * (stall / 1e3 - 1);
+            // A few requests per second cannot always show that a pause is more than chance.
+            double most = count * (stall + (load.equals("arrivals: 5/s") ? pause : 300)) / 1e3;
+            if (seconds < least || seconds > most) {
+                wrong.add("seed %d, %s: %d stalls of %d ms, %d ms apart, have %s s%n"
+                        .formatted(seed, load, count, stall, pause, seconds));
+            }
+        }
+        assertThat(wrong).isEmpty();
+    }
+}
