@@ -226,4 +226,20 @@ class ConfirmationTest {
         assertThat(answer.badge()).isEqualTo(PassStatus.FAIL);
         assertThat(oneLine(answer.text())).contains("The share test of 'assess' would pass, because only 1 of 60");
     }
+
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource(delimiter = '|', textBlock = """
+            no-lag-by-chance           | expect     | [lost == 0] | 511
+            brief-outages-of-conflicts | objectives | {rto: 3s}   | 1 2 3 4 5 6 7 8 9 10
+            """)
+    void aLimitThatManySeedsMissPassesWithNone(String name, String key, String limit, String seeds) throws Exception {
+        Dsqlsim system = Dsqlsim.yaml(Files.readString(StoredSystem.FOLDER.resolve("chance/" + name + ".yaml")))
+                .set(key, limit);
+        for (String seed : seeds.split(" ", -1)) {
+            assertThat(Judge.of(system.set("seed", seed).run().result()).status())
+                    .as("seed %s", seed)
+                    .isNotEqualTo(PassStatus.PASS);
+        }
+    }
 }

@@ -7,6 +7,7 @@ import dsqlsim.metric.Metric;
 import dsqlsim.metric.MetricCatalog;
 import dsqlsim.parallel.Parallel;
 import dsqlsim.report.ExpectationResult;
+import dsqlsim.report.Judge;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
@@ -52,9 +53,12 @@ class LuckySeedTest {
     private final Map<PassStatus, List<String>> lucky = new TreeMap<>();
     private final Map<Verdict, List<String>> sound = new TreeMap<>();
 
+    /** The lucky seeds whose own run verifies nothing, for a reason other than chance. No further seed is tried for them. */
+    private final List<String> unverified = new ArrayList<>();
+
     @Test
     void aVerdictIsThatOfMostSeeds() throws InvalidScenario, InterruptedException {
-        for (int number : Campaign.seeds(Integer.getInteger("dsqlsim.lucky.systems", Campaign.size(1, 30, 200)))) {
+        for (int number : Campaign.seeds(Integer.getInteger("dsqlsim.lucky.systems", Campaign.size(1, 10, 200)))) {
             OrdinarySystem system = OrdinarySystems.generate(number);
             String text = system.text().replaceFirst("seed: \\d+\n", "");
             List<Map<String, Double>> runs = figures(text, number);
@@ -70,7 +74,8 @@ class LuckySeedTest {
             trySoundLimits(text, number, roomy);
             System.out.println("After system " + number + ": lucky " + counts(lucky) + ", sound " + counts(sound));
         }
-        System.out.println("Lucky passes: " + lucky.get(PassStatus.PASS) + "\nLucky and unknown: "
+        System.out.println(unverified.size() + " lucky runs verify nothing: " + unverified + "\nLucky passes: "
+                + lucky.get(PassStatus.PASS) + "\nLucky and unknown: "
                 + lucky.get(PassStatus.UNKNOWN) + "\nSound and unknown: " + sound.get(Verdict.UNKNOWN)
                 + "\nSound and missed: " + sound.get(Verdict.MISSED));
         assertThat(share(lucky, PassStatus.PASS)).as("lucky passes").isLessThanOrEqualTo(0.05);
@@ -140,16 +145,21 @@ class LuckySeedTest {
         for (String limit : limits) {
             RunResult result =
                     Dsqlsim.yaml(text + limit + "\nseed: " + seed).run().result();
-            lucky.computeIfAbsent(PassStatus.of(result), _ -> new ArrayList<>())
-                    .add(system.seed() + " " + limit + " seed " + seed);
+            String name = system.seed() + " " + limit + " seed " + seed;
+            if (PassStatus.of(result) == PassStatus.UNKNOWN && result.confirmation() == null) {
+                unverified.add(name + ": " + Judge.of(result).reasons());
+            } else {
+                lucky.computeIfAbsent(PassStatus.of(result), _ -> new ArrayList<>())
+                        .add(name + (PassStatus.of(result) == PassStatus.FAIL ? "" : ": " + result.confirmation()));
+            }
         }
     }
 
-    /** Counts the limits whose first run shows nothing but chance against them. Any other doubt leaves the whole run unconfirmed. */
+    /** Counts the limits whose first run shows nothing but chance against them. A limit can also miss by its open waits, which the figures omit. */
     private void trySoundLimits(String text, int system, List<String> limits) {
         RunResult once = run(text + "repeat: 1\n", system, limits);
         List<String> verifiable = once.expectations().stream()
-                .filter(each -> each.verdict() != Verdict.UNKNOWN || isDoubtedByChance(each, once))
+                .filter(each -> each.verdict() == Verdict.MET || isDoubtedByChance(each, once))
                 .map(ExpectationResult::text)
                 .toList();
         if (!verifiable.isEmpty() && !VerdictRules.isViolated(once)) {

@@ -84,10 +84,6 @@ public record UnresolvedInput(String name, String text, String kind, List<Check>
                 .findFirst();
     }
 
-    /** Returns true if a generated scenario is a documented limitation. */
-    public static boolean isKnown(String scenario) throws IOException {
-        return matching(scenario).isPresent();
-    }
 
     /** Runs a check, and returns its output or failure on one line. */
     String outcome(Check check) throws Exception {

@@ -57,7 +57,7 @@ public final class ConfirmationText {
         return missed
                 + switch (of.basis()) {
                     case BUDGET -> ", and the budget allows no further run; raise measure.confirm-budget";
-                    case SHARE, POOLED -> ", which is too close to the tolerated share";
+                    case SHARE, POOLED -> ", which is too close to the tolerated share; give the limit more room";
                 };
     }
 

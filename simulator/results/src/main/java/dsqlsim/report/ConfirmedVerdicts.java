@@ -47,7 +47,7 @@ public record ConfirmedVerdicts(Confirmation confirmation) {
                 first.states(), first.warnings(), first.estimate(), first.attempts(), in(first.expectations())));
         return confirmation
                 .deciding()
-                .filter(each -> stated.severity() == 0)
+                .filter(each -> stated.severity() == 0 || each.doubt() == null)
                 .map(each -> judged.withStatus(
                         each.verdict() == Verdict.MISSED ? RunStatus.FAIL : RunStatus.UNKNOWN,
                         confirmation.worst() == null

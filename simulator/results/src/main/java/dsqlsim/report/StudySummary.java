@@ -164,11 +164,13 @@ public record StudySummary(
             RunResult of, List<WorkloadStates> states, Extent downtime, Extent dataAtRisk, Double cost) {
         FirstRun first =
                 new FirstRun(states, of.warnings(), of.run().estimate(), attemptsByPart(of), of.expectations());
-        if (of.replications().summary() != null) {
-            StudySummary stated = of.replications().summary();
-            return (of.confirmation() == null ? stated : new ConfirmedVerdicts(of.confirmation()).in(stated))
-                    .with(first);
-        }
+        StudySummary stated = of.replications().summary() != null
+                ? of.replications().summary()
+                : ofOneRun(of, downtime, dataAtRisk, cost);
+        return (of.confirmation() == null ? stated : new ConfirmedVerdicts(of.confirmation()).in(stated)).with(first);
+    }
+
+    private static StudySummary ofOneRun(RunResult of, Extent downtime, Extent dataAtRisk, Double cost) {
         long seed = of.run().seed();
         StudySummary one = of(seed, of.faults(), of.workloads(), of.expectations(), of.safety(), of.metrics());
         int runs = of.replications().count();
@@ -189,7 +191,7 @@ public record StudySummary(
                 one.rpo,
                 cost,
                 sum,
-                first,
+                null,
                 one.close,
                 one.duplicates,
                 null);

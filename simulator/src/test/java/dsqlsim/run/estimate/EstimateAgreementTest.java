@@ -2,8 +2,8 @@ package dsqlsim.run.estimate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.answers.UnresolvedInput;
 import dsqlsim.diagnosis.HotRows;
+import dsqlsim.kit.Dsqlsim;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunEstimate;
 import dsqlsim.report.RunResult;
@@ -160,13 +160,24 @@ class EstimateAgreementTest {
             assertThat(estimate.run().estimate().scale()).isGreaterThan(1);
             System.out.println(row(exact, estimate));
             List<String> wrong = wrongProbes(text, exact, estimate);
-            if (!wrong.isEmpty() && UnresolvedInput.isKnown(text)) {
-                System.out.println("Known limitation: " + wrong);
-            } else if (!wrong.isEmpty()) {
+            if (!wrong.stream().allMatch(each -> isLossOfOtherSeeds(text, each))) {
                 failures.add(text + wrong);
             }
         }
         assertThat(failures).isEmpty();
+    }
+
+    /** Returns true if an estimate missed a limit on lost commits that only a lucky exact run meets. */
+    private static boolean isLossOfOtherSeeds(String text, String wrongProbe) {
+        return wrongProbe.startsWith("lost <= ")
+                && Dsqlsim.yaml(text)
+                                .set("expect", "[" + wrongProbe.replaceFirst(" at .*", "") + "]")
+                                .run()
+                                .result()
+                                .expectations()
+                                .getFirst()
+                                .verdict()
+                        == Verdict.MISSED;
     }
 
     /** The exact run recovers after 1,619 s. */

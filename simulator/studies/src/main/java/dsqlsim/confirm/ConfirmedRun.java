@@ -3,9 +3,11 @@ package dsqlsim.confirm;
 import dsqlsim.parallel.Tasks;
 import dsqlsim.render.summary.Gist;
 import dsqlsim.render.summary.Summarizer;
+import dsqlsim.render.summary.Summary;
 import dsqlsim.report.Confirmation;
 import dsqlsim.report.Confirmation.WorstSeed;
 import dsqlsim.report.ConfirmedVerdicts;
+import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.StatedLimit;
@@ -72,9 +74,11 @@ public record ConfirmedRun(
         if (found.worst() != null) {
             WorstSeed run = found.worst();
             RunResult worst = worstRun(stated.run().seed(), run);
-            String cause =
-                    Summarizer.summaryOf(worst).cause().stream().findFirst().orElse(null);
-            found = found.withWorst(new WorstSeed(run.seed(), run.duration(), Gist.outcome(worst), cause));
+            Summary summary = Summarizer.summaryOf(worst);
+            // A run that verifies nothing must also give its reason, and the step that decides.
+            String outcome = summary.status() == PassStatus.UNKNOWN ? summary.headline() : Gist.outcome(worst);
+            String cause = summary.cause().stream().findFirst().orElse(null);
+            found = found.withWorst(new WorstSeed(run.seed(), run.duration(), outcome, cause));
         }
         return new ConfirmedVerdicts(found)
                 .in(stated).toBuilder().confirmation(found).build();
@@ -119,7 +123,7 @@ public record ConfirmedRun(
     /** Repeats the worst run of a confirmation, and tests its cause. */
     public RunResult worstRun(long firstSeed, WorstSeed run) {
         Scenario once = run.duration() == null ? scenario : scenario.lasting(run.duration() * 1_000_000_000L);
-        RunResult result = FurtherRun.simulate(once, firstSeed, run.seed()).result();
+        RunResult result = FurtherRun.simulate(once, firstSeed, run.seed(), true).result();
         return CauseReplay.test(result, once, adaptation, tasks);
     }
 }

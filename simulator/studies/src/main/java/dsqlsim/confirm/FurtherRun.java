@@ -31,7 +31,10 @@ record FurtherRun(RunLimits limits, @Nullable Long longerSeconds) {
     static FurtherRun of(Scenario scenario, long firstSeed, int replication) {
         Scenario brief = BriefScenario.of(scenario);
         long seed = Experiment.seedOf(firstSeed, replication);
-        RunLimits limits = simulate(brief, firstSeed, seed).limits();
+        // Only a limit on what the safety checks count needs them.
+        boolean checks = scenario.expectations().stream()
+                .anyMatch(each -> MetricCatalog.find(each.metric()).orElseThrow().isCountedByChecks());
+        RunLimits limits = simulate(brief, firstSeed, seed, checks).limits();
         double longestRto = limits.readings().stream()
                 .filter(each -> each.limit().kind() == LimitForm.RTO
                         && each.verdict() == Verdict.UNKNOWN
@@ -42,9 +45,9 @@ record FurtherRun(RunLimits limits, @Nullable Long longerSeconds) {
         if (longestRto < 0 || !canLastLonger(scenario)) {
             return new FurtherRun(limits, null);
         }
-        // An outage that is still open after twice the time has had no recovery step that a user waited for.
+        // A long objective must not make a short scenario expensive, so the run at most doubles.
         long seconds = (long) Math.ceil(limits.seconds() + Math.min(longestRto, limits.seconds())) + SETTLING_SECONDS;
-        RunLimits longer = simulate(brief.lasting(seconds * 1_000_000_000L), firstSeed, seed)
+        RunLimits longer = simulate(brief.lasting(seconds * 1_000_000_000L), firstSeed, seed, false)
                 .limits();
         List<LimitReading> readings = new ArrayList<>(limits.readings());
         readings.replaceAll(
@@ -62,11 +65,7 @@ record FurtherRun(RunLimits limits, @Nullable Long longerSeconds) {
                         .allMatch(each -> each.count() == 1 && !each.kind().equals("random"));
     }
 
-    /** Only a limit on what the safety checks count needs them. */
-    static Trial simulate(Scenario scenario, long firstSeed, long seed) {
-        boolean checks = scenario.expectations().stream()
-                .anyMatch(
-                        each -> MetricCatalog.find(each.metric()).orElseThrow().isCountedByChecks());
+    static Trial simulate(Scenario scenario, long firstSeed, long seed, boolean checks) {
         Options options = (checks ? Options.STANDARD : Options.STANDARD.withoutChecks())
                 .among(SeedSeries.repeated(firstSeed, Confirmation.ENOUGH_RUNS).confirming());
         return Runs.trial(scenario, scenario.topology().design(), seed, options);

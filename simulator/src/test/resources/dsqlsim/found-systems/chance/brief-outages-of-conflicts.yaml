@@ -1,11 +1,4 @@
-# Brief outages total 2.6 s (UNKNOWN), and 3.7 s (FAIL) beside a harmless fault.
-# With an RTO limit of 3 s, ten seeds give 3 PASS, 4 UNKNOWN and 3 FAIL, both with and without the harmless fault.
-# kind: The verdict can depend on the seed if a partial outage lasts about 10 s, or if brief outages add up.
-# check: HarmlessFaultTest
-# symptom: expected: ["first: RTO UNKNOWN, RPO MET"] but was: ["first: RTO MISSED, RPO MET"]
-# seed: 727004383
-# features: {"application":"hosted","architecture":"dsql-multi-region","fault":"conflict","length":"permanent","loop":"open","mix":"reads","pool":"hikaricp","retry":"default","routing":"dns","timeout":"none","users":"remote","workloads":"two"}
-# draws: ["3s","0s","15",", for: 25s","","slow: {role: query-processor, factor: x1}"]
+# Brief outages add up to about 3 s. With that RTO objective, single seeds give PASS, UNKNOWN and FAIL.
 dsqlsim: 1
 duration: 120s
 warmup: 1s
@@ -25,6 +18,5 @@ tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
   - {name: app, region: us-east-2, arrivals: 6/s, transactions: {reads: 2, work: 0ms}, keys: {table: orders, space: 2000, distribution: zipf, skew: 0.3}, client: [dsql-jdbc, hikaricp], routing: {by: dns, failover: [us-east-1]}, application: {standby: none}, autocommit: true}
   - {name: jobs, region: us-east-1, arrivals: 2/s, transactions: {writes: 1}, keys: {table: orders, space: 2000}, timeout: 2s}
-# fault:
 faults:
   - {id: first, at: 20000ms, conflict: {share: 30%}}
