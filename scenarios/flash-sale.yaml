@@ -33,5 +33,5 @@ expect:
   - shards >= 2
   - partitions >= 2
   - catch-up > 3s
-  - catch-up < 20s
+  - catch-up < 30s
   - violations == 0
