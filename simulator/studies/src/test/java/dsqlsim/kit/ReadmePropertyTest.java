@@ -9,6 +9,7 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** The properties of README.md and java-api.md. {@code DocumentationTest} checks that they have the same text. */
+@Tag("slow")
 class ReadmePropertyTest {
     private static final String MINE = "src/test/resources/dsqlsim/kit/mine.yaml";
 
@@ -18,13 +19,11 @@ class ReadmePropertyTest {
     }
 
     @Property(tries = 50, seed = "1")
-    @Tag("slow")
     void meetsItsObjectives(@ForAll("failures") Dsqlsim failure) {
         failure.run().hasNoViolation().meetsObjectives();
     }
 
     @Property(tries = 10, shrinking = ShrinkingMode.FULL)
-    @Tag("slow")
     void abortsStayRare(@ForAll @IntRange(min = 5, max = 50) int rate) {
         Dsqlsim.scenario(MINE).set("workload.0.arrivals", rate + "/s").run().meets("abort-rate < 5%");
     }
