@@ -84,7 +84,6 @@ public record UnresolvedInput(String name, String text, String kind, List<Check>
                 .findFirst();
     }
 
-
     /** Runs a check, and returns its output or failure on one line. */
     String outcome(Check check) throws Exception {
         if (check.isProperty()) {

@@ -123,7 +123,8 @@ public record ConfirmedRun(
     /** Repeats the worst run of a confirmation, and tests its cause. */
     public RunResult worstRun(long firstSeed, WorstSeed run) {
         Scenario once = run.duration() == null ? scenario : scenario.lasting(run.duration() * 1_000_000_000L);
-        RunResult result = FurtherRun.simulate(once, firstSeed, run.seed(), true).result();
+        RunResult result =
+                FurtherRun.simulate(once, firstSeed, run.seed(), true).result();
         return CauseReplay.test(result, once, adaptation, tasks);
     }
 }

@@ -33,7 +33,8 @@ record FurtherRun(RunLimits limits, @Nullable Long longerSeconds) {
         long seed = Experiment.seedOf(firstSeed, replication);
         // Only a limit on what the safety checks count needs them.
         boolean checks = scenario.expectations().stream()
-                .anyMatch(each -> MetricCatalog.find(each.metric()).orElseThrow().isCountedByChecks());
+                .anyMatch(
+                        each -> MetricCatalog.find(each.metric()).orElseThrow().isCountedByChecks());
         RunLimits limits = simulate(brief, firstSeed, seed, checks).limits();
         double longestRto = limits.readings().stream()
                 .filter(each -> each.limit().kind() == LimitForm.RTO

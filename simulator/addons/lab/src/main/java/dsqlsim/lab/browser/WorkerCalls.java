@@ -43,7 +43,8 @@ public final class WorkerCalls {
     }
 
     @JSExport
-    public static String run(String path, String text, ProgressCallback progress) throws InvalidScenario, InterruptedException {
+    public static String run(String path, String text, ProgressCallback progress)
+            throws InvalidScenario, InterruptedException {
         return LabEngine.run(path, text, Tasks.IN_TURN, progress::tell);
     }
 
