@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class ModelId {
     /** Digest of the reference runs. {@code ModelIdTest} rewrites this line when it runs with {@code -Ddsqlsim.update=true}. */
-    static final String REFERENCE_RUNS = "18c7052163566030";
+    static final String REFERENCE_RUNS = "f9def1c9a238e90a";
 
     private static final String CURRENT = of(REFERENCE_RUNS, parameters());
 
