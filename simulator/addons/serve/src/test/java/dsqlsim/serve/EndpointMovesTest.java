@@ -184,6 +184,15 @@ class EndpointMovesTest {
     }
 
     @Test
+    void anApplicationThatStartsAfterTheFaultHidesNoIdleClient() {
+        for (String name : List.of(UNNAMED, BILLING)) {
+            failedLogins(BILLING, FAULT + 500, 200);
+            worker(OTHER, name, FAULT + 600, END, 50);
+            assertThat(verdict()).as(name).isEqualTo(name.equals(BILLING) ? "met" : "unknown");
+        }
+    }
+
+    @Test
     void aPoolThatCommitsOnlyAfterItsEndpointReturnsIsNoStandby() {
         worker(OTHER, UNNAMED, 0, END, 50);
         connect(LOST, UNNAMED, 0);

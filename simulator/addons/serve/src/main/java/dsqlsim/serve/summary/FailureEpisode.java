@@ -122,7 +122,8 @@ final class FailureEpisode {
             return firstFailureAt;
         }
         // Beside other clients, no load can show the move of a client that had none.
-        if (candidates.isEmpty() || (wasIdle && !resident.commits.isEmpty())) {
+        boolean hasOthers = !resident.commits.isEmpty() || named.stream().allMatch(OriginRequest::login);
+        if (candidates.isEmpty() || (wasIdle && hasOthers)) {
             return returnedAt;
         }
         // The first half can hold the time before the move, and the backlog of a stall.
