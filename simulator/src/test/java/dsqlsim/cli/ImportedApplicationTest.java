@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ImportedApplicationTest {
     private static final String GLOBAL = "shop.global-g1.global.rds.amazonaws.com";
     private static final String FIRST = "shop-eu-west-1.cluster-c1.eu-west-1.rds.amazonaws.com";
+    private static final String OTHER = "reports.cluster-c1.eu-west-1.rds.amazonaws.com";
     private static final String OWN = "!GetAtt Cluster.Endpoint.Address";
     private static final String TEMPLATE = """
             Conditions: {Home: !Equals [!Ref AWS::Region, eu-west-1]}
@@ -123,6 +124,8 @@ class ImportedApplicationTest {
                 "!If [Home, " + OWN + ", !GetAtt Cluster.ReadEndpoint.Address] | regional | unverified-standby",
                 "!If [Home, " + GLOBAL + ", " + OWN + "] | | unverified-standby",
                 "!If [Home, " + GLOBAL + ", " + FIRST + "] | | fixed-endpoint",
+                OTHER + " | | fixed-endpoint",
+                GLOBAL + "," + OTHER + " | global | ",
                 "!Ref Cluster | | ",
                 "!Ref Hidden | | "
             })

@@ -43,13 +43,13 @@ record DatabaseHosts(SystemSketch sketch) {
      * An endpoint that {@code user} names.
      *
      * @param region the region of its cluster, or {@link #GLOBAL}
-     * @param isStored true if it is in a parameter or a DNS record, which a recovery can rewrite
+     * @param isUncertain true if a recovery can rewrite it, as in a parameter or a DNS record, or if it can be another database's
      */
-    record NamedEndpoint(CloudResource user, EndpointForm form, String region, boolean isStored) {
+    record NamedEndpoint(CloudResource user, EndpointForm form, String region, boolean isUncertain) {
         /** A lower rank is stronger evidence of the endpoint that takes the writes. */
         int rank() {
             return switch (form) {
-                case WRITER, PROXY, INSTANCE -> isStored ? 1 : 0;
+                case WRITER, PROXY, INSTANCE -> isUncertain ? 1 : 0;
                 case READER -> 2;
                 case CLUSTER -> 3;
             };
@@ -171,7 +171,21 @@ record DatabaseHosts(SystemSketch sketch) {
         return Stream.of((isDsql ? DSQL_HOST : RDS_HOST).matcher(host))
                 .filter(each -> each.matches() && isOwn(each.group(1), each.group(each.groupCount())))
                 .map(each -> new NamedEndpoint(
-                        user, isDsql ? EndpointForm.WRITER : formOf(each), each.group(each.groupCount()), isStored));
+                        user,
+                        isDsql ? EndpointForm.WRITER : formOf(each),
+                        each.group(each.groupCount()),
+                        isStored || (!isDsql && hasOtherName(each))));
+    }
+
+    /** Returns true for the writer endpoint of a cluster whose name differs from that of the database in its region. */
+    private boolean hasOtherName(MatchResult rdsHost) {
+        String name = rdsHost.group(1);
+        return rdsHost.group(2).matches("cluster-[^-]*")
+                && !name.contains("*")
+                && sketch.database.clusters().stream()
+                        .filter(each -> regionOf(each).equals(rdsHost.group(3)))
+                        .flatMap(each -> each.get("name").comparable().stream())
+                        .anyMatch(each -> !each.equalsIgnoreCase(name));
     }
 
     private EndpointForm formOf(MatchResult rdsHost) {

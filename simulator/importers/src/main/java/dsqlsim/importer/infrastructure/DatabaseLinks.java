@@ -133,7 +133,7 @@ final class DatabaseLinks {
 
     /** Returns true if requests are known to depend on an endpoint until the next deployment. Only then can it fail a run. */
     private boolean isFixed(NamedEndpoint link) {
-        return !link.isStored() && !unproven.contains(link.user());
+        return !link.isUncertain() && !unproven.contains(link.user());
     }
 
     private List<NamedEndpoint> linkOf(String region) {
