@@ -80,6 +80,7 @@ class OmittedConflictsTest {
             id uuid default gen_random_uuid() not null primary key                          ; false
             id uuid primary key default public.uuid_generate_v4()                           ; false
             id text primary key default (gen_random_uuid())::text                           ; false
+            id text primary key default gen_random_uuid()::varchar(36)                      ; false
             id text primary key default cast(gen_random_uuid() as text)                     ; false
             id bigint primary key default nextval('s'::regclass)                            ; false
             id bigint primary key default ticket()                                          ; false
@@ -132,6 +133,9 @@ class OmittedConflictsTest {
             SELECT max(a.id) FROM account a                     | false | true
             SELECT id FROM account ORDER BY id DESC LIMIT 1     | true  | true
             SELECT count(*) + 1 FROM account                    | true  | true
+            SELECT id FROM account ORDER BY 1 DESC LIMIT 1      | true  | true
+            SELECT count(*) AS n FROM account                   | true  | true
+            SELECT count(*) FROM account WHERE balance = 0      | true  | false
             SELECT id FROM account ORDER BY id DESC LIMIT 20    | false | false
             SELECT max(balance) FROM account                    | true  | false
             SELECT max(id) FROM doc                             | true  | false
@@ -143,6 +147,16 @@ class OmittedConflictsTest {
             log.run("INSERT INTO account (id, balance) VALUES ($1, 0)", i).run("COMMIT");
         }
         assertBoundsAreOpen(imported(SampleLog.SCHEMA, log), mayCollide);
+    }
+
+    @Test
+    void anInsertWithoutColumnNamesMaySupplyAComputedUniqueKey() throws Exception {
+        SampleLog log = new SampleLog();
+        for (int i = 0; i < 20; i++) {
+            log.at(100L * i).run("BEGIN").run("SELECT max(number) FROM invoice");
+            log.run("INSERT INTO invoice VALUES ($1, $2)", "k" + i, i).run("COMMIT");
+        }
+        assertBoundsAreOpen(imported("create table invoice (id text primary key, number int unique);", log), true);
     }
 
     @ParameterizedTest

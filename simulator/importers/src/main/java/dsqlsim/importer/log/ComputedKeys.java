@@ -3,6 +3,7 @@ package dsqlsim.importer.log;
 import dsqlsim.importer.log.StatementTemplate.KeyedRows;
 import dsqlsim.importer.schema.SqlTable;
 import dsqlsim.importer.schema.SqlTokens;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -37,7 +38,7 @@ final class ComputedKeys {
             SqlTable table = access.table();
             for (String column : table.columns) {
                 if (table.isKeyColumn(column)
-                        && (access.columns().contains(column) || names(insert).contains(column))
+                        && (access.columns().contains(column) || supplies(insert, table, column))
                         && table.types.containsKey(column)
                         && !table.types.get(column).name().matches("uuid|date|timestamp.*")
                         && queries.stream().anyMatch(each -> readsLast(each, table, column))) {
@@ -48,14 +49,25 @@ final class ComputedKeys {
         }
     }
 
+    /** An insert without a list of columns can supply each of them. */
+    private static boolean supplies(StatementTemplate insert, SqlTable table, String column) {
+        List<String> names = names(insert);
+        return names.contains(column) || Collections.indexOfSubList(names, List.of(table.name.name(), "values")) >= 0;
+    }
+
     /** Returns true if a query reads the largest value of a column, or counts rows to get the next number. */
     private static boolean readsLast(StatementTemplate query, SqlTable table, String column) {
         List<String> names = names(query);
         String name = "(\\S+ \\. )?" + Pattern.quote(column);
+        String forms = String.join(
+                "|",
+                "max \\( " + name + " ",
+                "order by " + name + " desc ",
+                "^select " + name + " from .* order by (1|: ?p\\d+) desc ",
+                "count \\( \\S+ \\) \\+ ",
+                "^select count \\( \\S+ \\) (as \\S+ )?from (\\S+ \\. )?\\S+ $");
         return names.contains(table.name.name())
-                && Pattern.compile("max \\( " + name + " |order by " + name + " desc |count \\( \\S+ \\) \\+ ")
-                        .matcher(String.join(" ", names) + " ")
-                        .find();
+                && Pattern.compile(forms).matcher(String.join(" ", names) + " ").find();
     }
 
     private static List<String> names(StatementTemplate statement) {

@@ -37,6 +37,9 @@ public final class NewValues {
     private static final int DIGITS_MIN = 8;
 
     private static final int BYTES_MIN = 4;
+    /** A text of this length holds all digits of a UUID. */
+    private static final BigDecimal LENGTH_MIN = BigDecimal.valueOf(32);
+
     private static final int DEPTH_MAX = 20;
 
     private final SqlSchema schema;
@@ -134,9 +137,9 @@ public final class NewValues {
         };
     }
 
-    /** Consumes a type. A length could cut the value short. */
+    /** Consumes a type. A small length could cut the value short. */
     private static boolean consumesWideType(SqlTokens sql) {
-        return sql.acceptAny(WIDE_TYPES) && !sql.peek().equals("(");
+        return sql.acceptAny(WIDE_TYPES) && (!sql.accept("(") || (consumesNumber(sql, LENGTH_MIN) && sql.accept(")")));
     }
 
     private static boolean consumesNumber(SqlTokens sql, BigDecimal least) {
