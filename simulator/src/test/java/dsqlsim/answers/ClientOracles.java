@@ -40,7 +40,9 @@ final class ClientOracles {
         all.put("availability", ClientOracles::availability);
         all.put("availability-time", ClientOracles::availabilityByTime);
         all.put("throughput", ClientOracles::throughput);
-        all.put("gave-up", of -> count(of.counted().filter(each -> each.end != OPEN && !each.succeeded)));
+        all.put(
+                "gave-up",
+                of -> withHanging(of, count(of.counted().filter(each -> each.end != OPEN && !each.succeeded))));
         all.put(
                 "retry-amplification",
                 of -> ratio(of.attempts().count(), of.started().count()));
@@ -51,7 +53,7 @@ final class ClientOracles {
                         outcomes(of, "ABORTED.*|COMMITTED").count()));
         all.put("aborted.occ", of -> count(outcomes(of, "ABORTED_OCC.*")));
         all.put("aborted.deadlock", of -> count(outcomes(of, "ABORTED_DEADLOCK")));
-        all.put("unknown", of -> count(outcomes(of, "UNKNOWN")));
+        all.put("unknown", of -> withHanging(of, count(outcomes(of, "UNKNOWN"))));
         all.put("aborts-on", ClientOracles::abortsOn);
         all.put(
                 "abandoned",
@@ -66,6 +68,13 @@ final class ClientOracles {
                 all.put("latency." + operation.label() + "." + statistic, of -> latency(of, operation, statistic));
             }
         }
+    }
+
+    /** A request that hangs at the end can still add to a count of failures. {@code ConfirmationTest} requires that it does. */
+    private static MetricAnswer withHanging(MetricQuery of, MetricAnswer count) {
+        return of.sent().anyMatch(each -> each.end == OPEN && (of.hangs(each) || of.isLate(each)))
+                ? new MetricAnswer(count.low(), count.high(), count.proven(), count.possible(), Certainty.MAYBE_OPEN)
+                : count;
     }
 
     private static Stream<Attempt> outcomes(MetricQuery of, String pattern) {

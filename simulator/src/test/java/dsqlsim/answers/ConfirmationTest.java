@@ -17,6 +17,11 @@ import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.StatedLimit;
 import dsqlsim.report.Verdict;
+import dsqlsim.run.Runs;
+import dsqlsim.run.play.Options;
+import dsqlsim.run.play.SeedSeries;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.parse.ScenarioReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -241,5 +246,50 @@ class ConfirmationTest {
                     .as("seed %s", seed)
                     .isNotEqualTo(PassStatus.PASS);
         }
+    }
+
+    /** The rows have a rare transaction that holds many rows, a pool that validates connections, and a long retry delay. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            aurora-multi-az    | timeout: 5s}, {name: job, arrivals: 1/m, transactions: {writes: 20, work: 8s} | expect: [latency.transaction.p50 < 1s]
+            dsql-single-region | timeout: 5s}, {name: job, arrivals: 1/m, transactions: {writes: 20, work: 8s} | expect: [availability > 80%]
+            dsql-single-region | timeout: 1s, client: hikaricp                                                 | objectives: {rto: 9s}
+            dsql-single-region | timeout: 1s, retry: {attempts: 4, delay: 15s}                                 | objectives: {rto: 9s}
+            """)
+    void aWaitThatChanceDecidesMakesNoLimitClear(String architecture, String clients, String limit) throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: 25s
+                topology: {architecture: %s, regions: [us-east-1]}
+                workload: [{name: app, arrivals: 20/s, transactions: {writes: 1}, %s}]
+                faults: [%s]
+                %s
+                """.formatted(
+                architecture, clients, limit.startsWith("expect") ? "" : "{at: 5s, zone-outage: us-east-1b}", limit);
+        Scenario scenario = ScenarioReader.read("a.yaml", text, List.of());
+        Options options = Options.STANDARD.among(SeedSeries.repeated(1, 1).confirming());
+
+        assertThat(Runs.trial(scenario, scenario.topology().design(), 1, options)
+                        .limits()
+                        .readings())
+                .filteredOn(each -> !each.limit().equals(StatedLimit.COVERAGE))
+                .isNotEmpty()
+                .noneMatch(each -> each.clear());
+    }
+
+    @Test
+    void requestsThatHangAtTheEndCanStillFail() {
+        RunResult result = result("""
+                dsqlsim: 1
+                duration: 30s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload: [{name: app, arrivals: 10/s, transactions: {reads: 1, writes: 1}, timeout: 60s}]
+                faults: [{at: 26s, region-outage: us-east-1}]
+                expect: [gave-up == 0, unknown == 0, gave-up < 1000]
+                """);
+
+        assertThat(result.expectations())
+                .extracting(each -> each.verdict())
+                .containsExactly(Verdict.UNKNOWN, Verdict.UNKNOWN, Verdict.MET);
     }
 }

@@ -74,12 +74,14 @@ final class ClientMetrics {
                         .by(Argument.REGION_OR_WORKLOAD)
                         .better(Better.HIGHER),
                 of("gave-up", Unit.COUNT, "transactions that failed after all retries", tally -> (double) tally.gaveUp)
+                        .bounded(part -> withHangingRequests(part, part.tally().gaveUp))
                         .compared("failed transactions", Topic.FAILURES),
                 of(
                                 "unknown",
                                 Unit.COUNT,
                                 "attempts whose COMMIT was sent but whose outcome the client never learned",
                                 tally -> (double) tally.count(Outcome.UNKNOWN))
+                        .bounded(part -> withHangingRequests(part, part.tally().count(Outcome.UNKNOWN)))
                         .compared("unknown outcome", Topic.FAILURES),
                 of(
                                 "abandoned",
@@ -106,6 +108,12 @@ final class ClientMetrics {
         compare(all, "latency.transaction.p50", "transaction p50", Topic.TRANSACTIONS);
         compare(all, "latency.transaction.p99", "transaction p99", Topic.TRANSACTIONS);
         return all;
+    }
+
+    /** Returns the values of a count to which each request that hangs at the end can still add; null if none hangs. */
+    private static MeasuredRange withHangingRequests(RunPart part, long count) {
+        long hanging = part.tally().overdue + part.tally().undecided;
+        return hanging == 0 ? null : new MeasuredRange((double) count, (double) (count + hanging));
     }
 
     static AbortBatches aborts(RunPart part) {

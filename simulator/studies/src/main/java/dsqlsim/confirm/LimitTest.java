@@ -43,17 +43,22 @@ final class LimitTest {
         return limit;
     }
 
-    /** Adds the reading of the next run, unless the earlier runs have decided. */
+    /** Adds the reading of the next run. Runs that other limits need count too, and can reopen a pass. A pool ends with its verdict. */
     void add(LimitReading reading) {
-        if (verdict() == null) {
-            readings.add(reading);
+        if (isPooled() && verdict() != null) {
+            return;
+        }
+        readings.add(reading);
+        if (share.verdict() == null || share.verdict() == Verdict.MET) {
             share = shareTest();
         }
     }
 
     private ShareTest shareTest() {
         return new ShareTest(
-                required, statedRuns, readings.stream().map(LimitTest::sample).toList());
+                required,
+                readings.size(),
+                readings.stream().map(LimitTest::sample).toList());
     }
 
     /** A run that does not judge the limit, such as one that a random fault spares, meets it. */

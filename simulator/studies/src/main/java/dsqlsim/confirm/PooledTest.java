@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 record PooledTest(List<LimitReading> readings) {
     /** Each look at the interval is a chance of an error, so the test looks only when the runs have doubled. Fewer runs show little variance. */
-    private static final int FIRST_LOOK = 8;
+    private static final int FIRST_LOOK = 10;
 
-    private static final int LAST_LOOK = 256;
+    private static final int LAST_LOOK = 320;
 
     /** A figure that is closer to its limit than this part of the limit is taken to be that far away, to keep a duration finite. */
     private static final double LEAST_DISTANCE = 0.02;
@@ -44,7 +44,9 @@ record PooledTest(List<LimitReading> readings) {
         }
         boolean looks = readings.size() >= FIRST_LOOK && 2 * readings.size() == nextLook();
         Verdict verdict = looks ? byInterval() : Verdict.UNKNOWN;
-        return verdict == Verdict.UNKNOWN ? null : verdict;
+        // A rare event can harm many requests of one run, so a pass needs as many runs as any other.
+        boolean early = verdict == Verdict.MET && readings.size() < Confirmation.ENOUGH_RUNS;
+        return verdict == Verdict.UNKNOWN || early ? null : verdict;
     }
 
     /** Returns the verdict if no run follows. Enough runs without any bad sample pass, as they would pass a limit of zero. */

@@ -13,9 +13,12 @@ import dsqlsim.report.FaultResult;
 import dsqlsim.report.Outages;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.run.play.FinishedRun;
+import dsqlsim.run.scale.LoadEstimate;
 import dsqlsim.scenario.OfferedLoad;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.vocabulary.EventTypes;
+import dsqlsim.workload.PoolPolicy;
+import dsqlsim.workload.RetrySpec;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.List;
@@ -28,6 +31,11 @@ final class ChanceReach {
     /** A recovery shows only with a request, and the gap between two requests is rarely this many times its mean. */
     private static final double REQUEST_GAPS = 10;
 
+    /** A transaction type with fewer requests in a period can be absent from the next run's. */
+    private static final double FREQUENT_REQUESTS = 30;
+
+    private static final double THIRD_RETRY_FACTOR = 4;
+
     /** Clients have no connection to DSQL's nodes of these roles. */
     private static final List<String> INNER_ROLES =
             List.of(Roles.ADJUDICATOR, Roles.ADJUDICATOR_LEADER, Roles.JOURNAL, Roles.CROSSBAR, Roles.STORAGE);
@@ -37,7 +45,7 @@ final class ChanceReach {
     /** Returns the bound in seconds; infinite if there is none. */
     static double seconds(FinishedRun run, List<FaultResult> results, List<SystemEvent> events) {
         Scenario scenario = run.scenario();
-        boolean bounded = run.architecture().family() == Architecture.Family.DSQL
+        boolean bounded = showsEveryType(run, (run.endNanos() - scenario.warmupNanos()) / 1e9)
                 && scenario.around().equals(Scenario.Surroundings.NOTHING)
                 && scenario.workloads().stream()
                         .allMatch(each -> !each.hosted() && each.routing().by() == RoutingSpec.By.CLIENT)
@@ -54,6 +62,30 @@ final class ChanceReach {
                 .max()
                 .orElseThrow();
         return wait + timerSeconds(results);
+    }
+
+    /**
+     * Returns true if a period shows what each transaction type does to the others. One rare transaction can harm many requests at once,
+     * and on the other databases so can any lock.
+     */
+    static boolean showsEveryType(FinishedRun run, double seconds) {
+        return run.architecture().family() == Architecture.Family.DSQL
+                && run.scenario().workloads().stream()
+                        .allMatch(load -> load.transactions().stream()
+                                .allMatch(each -> LoadEstimate.rate(load, each) * seconds >= FREQUENT_REQUESTS));
+    }
+
+    /** Returns the longest pause before one of a client's first retries. Chance decides whether a request needs it. */
+    static double backoffSeconds(Scenario scenario) {
+        return scenario.workloads().stream()
+                        .mapToDouble(each -> switch (each.retry().backoff()) {
+                            case RetrySpec.Delay fixed -> fixed.delay().quantile(0.99);
+                            case RetrySpec.ExponentialBackoff growing ->
+                                Math.min(growing.capNanos(), THIRD_RETRY_FACTOR * growing.baseNanos());
+                        })
+                        .max()
+                        .orElseThrow()
+                / 1e9;
     }
 
     static double requestsPerSecond(Scenario scenario) {
@@ -84,7 +116,13 @@ final class ChanceReach {
                                         && !each.region()
                                                 .equals(clients.routing().home())
                                 : action instanceof Crash && INNER_ROLES.contains(each.role()));
-        return spared ? 0 : Math.min(clients.timeoutNanos(), clients.deadlineNanos()) / 1e9;
+        if (spared) {
+            return 0;
+        }
+        // A library or a pool's policy adds waits of its own, such as the validation of a connection.
+        boolean plain = clients.client().libraries().isEmpty()
+                && clients.connections().policy().equals(PoolPolicy.DEFAULT);
+        return plain ? Math.min(clients.timeoutNanos(), clients.deadlineNanos()) / 1e9 : Double.POSITIVE_INFINITY;
     }
 
     /** Returns the most by which other samples of the recovery timers lengthen an outage. */

@@ -1,5 +1,6 @@
 package dsqlsim.run.conclude;
 
+import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultTrait;
 import dsqlsim.metric.Measures;
 import dsqlsim.report.FaultResult;
@@ -55,7 +56,11 @@ record ClearLimits(FinishedRun run, Measures measures, List<FaultResult> faults,
             case "failover-gap" -> ROOM * ROOM * value + reachSeconds < limit.value();
             case "gave-up", "unknown" -> ROOM * value + requestsWithinReach(limit) <= limit.value();
             case "availability" -> fitsShare(limit, requestsWithinReach(limit));
-            default -> isSteady(limit) && ROOM * value <= limit.value() && fitsShare(limit, STRAYS);
+            default ->
+                (limit.metric().equals("abort-rate") || limit.metric().startsWith("latency."))
+                        && isSteady(limit)
+                        && ROOM * value <= limit.value()
+                        && fitsShare(limit, requestsWithinReach(limit));
         };
     }
 
@@ -69,7 +74,8 @@ record ClearLimits(FinishedRun run, Measures measures, List<FaultResult> faults,
     }
 
     private boolean fitsDowntime(double seconds, double allowed) {
-        return ROOM * seconds + UNSEEN_STALL_SECONDS + reachSeconds < allowed;
+        return ROOM * seconds + UNSEEN_STALL_SECONDS + reachSeconds + ChanceReach.backoffSeconds(run.scenario())
+                < allowed;
     }
 
     /** Returns false for a metric that is no share and no percentile. */
@@ -82,7 +88,14 @@ record ClearLimits(FinishedRun run, Measures measures, List<FaultResult> faults,
 
     /** Returns the requests that another seed can fail, beside twice those of this run. */
     private double requestsWithinReach(Expectation limit) {
-        return isSteady(limit) ? STRAYS : reachSeconds * ChanceReach.requestsPerSecond(run.scenario());
+        Scenario scenario = run.scenario();
+        if (!isSteady(limit)) {
+            return reachSeconds * ChanceReach.requestsPerSecond(scenario);
+        }
+        long endNanos = scenario.faults().stream().mapToLong(Fault::atNanos).reduce(run.endNanos(), Math::min);
+        return ChanceReach.showsEveryType(run, (endNanos - scenario.warmupNanos()) / 1e9)
+                ? STRAYS
+                : Double.POSITIVE_INFINITY;
     }
 
     private boolean keepsAllCommits() {
