@@ -139,6 +139,45 @@ class ImportedApplicationTest {
                 .containsExactlyElementsOf(Stream.ofNullable(finding).toList());
     }
 
+    private static String attached(String host, String condition) {
+        return naming(host) + """
+                  Secret: {Type: AWS::SecretsManager::Secret, <if>Properties: {Name: login}}
+                  Link: {Type: AWS::SecretsManager::SecretTargetAttachment,
+                    <if>Properties: {SecretId: !Ref Secret, TargetId: !Ref Cluster, TargetType: AWS::RDS::DBCluster}}
+                """.replace("<if>", condition);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "!Ref Secret | regional",
+                "!Ref Link | regional",
+                "login | regional",
+                "!Join ['', [!Ref Link, ':host::']] | regional",
+                "!Sub '{{resolve:secretsmanager:${Secret}:SecretString:host}}' | regional",
+                "!Sub '{{resolve:secretsmanager:${Link}::password}}@{{resolve:secretsmanager:${Link}::host}}' | regional",
+                "!Sub '${Secret}:password::' | ",
+                "!Join ['', [!Ref Link, ':password::']] | ",
+                "!Sub '{{resolve:secretsmanager:${Secret}:SecretString:password}}' | ",
+                "!Sub '${Secret} " + GLOBAL + "' | global",
+                "!Ref Hidden | "
+            })
+    void anAttachedSecretNamesItsCluster(String host, String endpoint) throws IOException {
+        InfrastructureRun run = template(attached(host, ""));
+        assertThat(run.settings().stream().filter(each -> each.startsWith("aurora-global.endpoint")))
+                .containsExactlyElementsOf(Stream.ofNullable(endpoint)
+                        .map(each -> "aurora-global.endpoint: " + each)
+                        .toList());
+        assertThat(open(run)).isEmpty();
+    }
+
+    @Test
+    void anAttachedSecretDecidesARecovery() throws IOException {
+        assertThat(verdict(template(attached("!Ref Secret", "")), "stopped")).isEqualTo("FAIL");
+        assertThat(open(template(attached("login", "Condition: Home, ")))).containsExactly("fixed-endpoint");
+    }
+
     @Test
     void aHiddenEndpointIsAStatedAssumptionThatAnOptionReplaces() throws IOException {
         String hidden = naming("!Ref Hidden");

@@ -28,6 +28,11 @@ record DatabaseHosts(SystemSketch sketch) {
     private static final Pattern CLUSTER_ARN =
             Pattern.compile("arn:[a-z*-]++:(?:rds|dsql):([a-z0-9-]++):[0-9*]*+:cluster[:/]([a-z0-9*-]++)");
 
+    /** A reference to a secret can select one of its keys. */
+    private static final Pattern HOST_KEY = Pattern.compile(":host[:}]");
+
+    private static final Pattern OTHER_KEY = Pattern.compile(":(username|password|engine|port|dbname)[:}]");
+
     /** The forms of an endpoint. */
     enum EndpointForm {
         /** The writer endpoint of a cluster or of a global database. */
@@ -72,6 +77,15 @@ record DatabaseHosts(SystemSketch sketch) {
                 .distinct()
                 .sorted(Comparator.comparingInt(NamedEndpoint::rank))
                 .toList();
+        // A task that has a host of its own can read an attached secret only for its password.
+        if (named.isEmpty()
+                || named.getFirst().form() == EndpointForm.READER
+                || named.getFirst().form() == EndpointForm.CLUSTER) {
+            List<NamedEndpoint> attached = attachedHosts(user, values);
+            if (!attached.isEmpty()) {
+                return attached;
+            }
+        }
         return named.stream()
                 .filter(each -> each.rank() == named.getFirst().rank())
                 .toList();
@@ -95,15 +109,43 @@ record DatabaseHosts(SystemSketch sketch) {
                                 && DnsRecords.policyOf(each).isEmpty()))
                 .filter(store -> values.stream().anyMatch(each -> names(each, store)))
                 .toList();
-        // Each region can have a parameter of the same name. Otherwise the region reads a replica.
-        List<CloudResource> near =
-                ResourceLinks.in(user.get("region").comparable().orElse(""), stores);
-        return (near.isEmpty() ? stores : near)
-                .stream()
-                        .flatMap(each -> each.kind() == ResourceKind.DNS_RECORD
-                                ? EndpointHosts.targetsOf(each)
-                                : Stream.of(each.get("value")))
-                        .flatMap(each -> partsOf(each.value()));
+        return nearest(user, stores).stream()
+                .flatMap(each -> each.kind() == ResourceKind.DNS_RECORD
+                        ? EndpointHosts.targetsOf(each)
+                        : Stream.of(each.get("value")))
+                .flatMap(each -> partsOf(each.value()));
+    }
+
+    /** Each region can have a parameter or a secret of the same name. Otherwise the region reads a replica. */
+    private static List<CloudResource> nearest(CloudResource user, List<CloudResource> stores) {
+        List<CloudResource> near = ResourceLinks.in(regionOf(user), stores);
+        return near.isEmpty() ? stores : near;
+    }
+
+    /** Returns the endpoints that attachments write into the secrets that some values name. */
+    private List<NamedEndpoint> attachedHosts(CloudResource user, List<ValueParts> values) {
+        List<ValueParts> readers = values.stream()
+                .filter(each -> each.texts().stream().anyMatch(HOST_KEY.asPredicate())
+                        || each.texts().stream().noneMatch(OTHER_KEY.asPredicate()))
+                .toList();
+        List<CloudResource> attachments = sketch.inventory.all(ResourceKind.SECRET_ATTACHMENT).stream()
+                .filter(attachment -> Stream.concat(
+                                Stream.of(attachment), linked(attachment, "name", ResourceKind.STORED_VALUE))
+                        .anyMatch(secret -> readers.stream().anyMatch(each -> names(each, secret))))
+                .toList();
+        return nearest(user, attachments).stream()
+                .flatMap(attachment -> Stream.of(ResourceKind.AURORA_CLUSTER, ResourceKind.AURORA_INSTANCE)
+                        .flatMap(kind -> linked(attachment, "target_id", kind)))
+                .filter(this::belongs)
+                .map(each -> new NamedEndpoint(user, formOf(each, "endpoint").orElseThrow(), regionOf(each), true))
+                .distinct()
+                .toList();
+    }
+
+    private Stream<CloudResource> linked(CloudResource owner, String attribute, ResourceKind kind) {
+        return ResourceLinks.mentioned(
+                owner.get(attribute), ResourceLinks.in(regionOf(owner), sketch.inventory.all(kind)))
+                .stream();
     }
 
     private static boolean names(ValueParts value, CloudResource store) {

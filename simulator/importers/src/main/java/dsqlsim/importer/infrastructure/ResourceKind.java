@@ -262,6 +262,12 @@ enum ResourceKind {
             "AWS::SSM::Parameter|AWS::SecretsManager::Secret",
             plain("name", "name|secret_id", "Name"),
             plain("value", "value|insecure_value|secret_string", "Value|SecretString|GenerateSecretString")),
+    /** Writes the host of a database into a secret. Its name is that of the secret. */
+    SECRET_ATTACHMENT(
+            "",
+            "AWS::SecretsManager::SecretTargetAttachment",
+            plain("name", "SecretId"),
+            plain("target_id", "TargetId")),
     SCALING_GROUP(
             "aws_autoscaling_group",
             "AWS::AutoScaling::AutoScalingGroup",
@@ -374,7 +380,11 @@ enum ResourceKind {
 
     /** Returns true for a kind that the import reads only to find the application's endpoint. */
     boolean showsOnlyEndpoint() {
-        return this == TASK || this == FUNCTION || this == FUNCTION_PERMISSION || this == STORED_VALUE;
+        return this == TASK
+                || this == FUNCTION
+                || this == FUNCTION_PERMISSION
+                || this == STORED_VALUE
+                || this == SECRET_ATTACHMENT;
     }
 
     /** Returns the attributes that the import uses, by their neutral names. */
