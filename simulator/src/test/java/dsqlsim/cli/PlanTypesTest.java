@@ -30,6 +30,10 @@ class PlanTypesTest {
                     /resource_changes/0/mode | true
                     /resource_changes/0/type | 7
                     /resource_changes/0/index | 1.5
+                    /resource_changes/0/provider_name | 7
+                    /resource_changes/0/change/actions | "delete"
+                    /resource_changes/0/change/before | "none"
+                    /resource_changes/0/change/before_sensitive | "yes"
                     /resource_changes/0/change/after | "none"
                     /resource_changes/0/change/after_unknown/id | "true"
                     /resource_changes/0/change/after_sensitive | "yes"

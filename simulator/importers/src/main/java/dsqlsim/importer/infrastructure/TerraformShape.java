@@ -22,19 +22,42 @@ final class TerraformShape {
 
     /** Throws at the first value of a wrong type. */
     void check(JsonNode root) {
-        FieldCheck change =
-                fields(Map.of("after", object, "after_unknown", this::marks, "after_sensitive", this::marks));
+        FieldCheck change = fields(Map.of(
+                "actions",
+                listOf(text),
+                "before",
+                object,
+                "before_sensitive",
+                this::marks,
+                "importing",
+                object,
+                "after",
+                object,
+                "after_unknown",
+                this::marks,
+                "after_sensitive",
+                this::marks));
         FieldCheck values = fields(Map.of("root_module", this::module));
         FieldCheck provider = fields(Map.of("module_address", text, "expressions", mapOf(this::expression)));
         fields(Map.of(
                         "format_version", text,
+                        "terraform_version", text,
                         "errored", truth,
                         "complete", truth,
                         "applyable", truth,
                         "variables", mapOf(object),
                         "values", values,
                         "planned_values", values,
-                        "resource_changes", listOf(resource(Map.of("module_address", text, "change", change))),
+                        "resource_changes",
+                                listOf(resource(Map.of(
+                                        "module_address",
+                                        text,
+                                        "previous_address",
+                                        text,
+                                        "action_reason",
+                                        text,
+                                        "change",
+                                        change))),
                         "configuration",
                                 fields(Map.of("provider_config", mapOf(provider), "root_module", this::configured))))
                 .check(root, "");
@@ -69,6 +92,7 @@ final class TerraformShape {
                                         each -> each.asString("").matches("managed|data|ephemeral")),
                         "type", text,
                         "name", text,
+                        "provider_name", text,
                         "index", is("a whole number or a string", each -> each.isIntegralNumber() || each.isString()),
                         "deposed", text,
                         "deposed_key", text)),
