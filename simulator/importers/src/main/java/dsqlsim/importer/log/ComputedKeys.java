@@ -41,6 +41,7 @@ final class ComputedKeys {
                         && (access.columns().contains(column) || supplies(insert, table, column))
                         && table.types.containsKey(column)
                         && !table.types.get(column).name().matches("uuid|date|timestamp.*")
+                        && !insert.insertsRandomText(access, column)
                         && queries.stream().anyMatch(each -> readsLast(each, table, column))) {
                     insert.item.approximatedWithFewerConflicts("the client reads the last " + column + " of "
                             + table.name + " before it inserts one, so overlapping inserts may choose the same key");

@@ -15,9 +15,11 @@ import dsqlsim.importer.statement.RowAccess;
 import dsqlsim.importer.statement.RowAccess.KeySpan;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -25,6 +27,10 @@ import java.util.stream.Stream;
 public final class StatementTemplate {
     /** The keys of this many elements of a list are kept. */
     static final int ELEMENTS_KEPT = 8;
+
+    /** A UUID, or a long mix of digits and letters. Either can follow a prefix such as {@code ord_}. */
+    private static final Pattern RANDOM_TEXT = Pattern.compile(
+            "(?i)([a-z]{1,16}[_-])?([0-9a-f]{8}(-[0-9a-f]{4}){4}[0-9a-f]{8}|(?=[a-z0-9]{16,64}$)(?>.*?\\d[a-z]){3}.*)");
 
     /** The part that a statement has in a transaction. */
     public enum TemplateRole {
@@ -113,6 +119,9 @@ public final class StatementTemplate {
     /** Those of them that belong to {@code citext} columns, which ignore case. */
     private final List<Integer> caselessVariables = new ArrayList<>();
 
+    /** For each key variable of an insert, the values that look random minus the other values. */
+    private final Map<Integer, Long> randomLeads = new HashMap<>();
+
     StatementTemplate(int id, SourceItem item, TemplateRole role) {
         this.id = id;
         this.item = item;
@@ -123,15 +132,35 @@ public final class StatementTemplate {
         accesses.add(new KeyedRows(verb, table, columns, values, stride));
         stride += columns.size() + 1;
         values.forEach((column, span) -> {
-            List<Integer> used = (span.text() == null ? Stream.of(span) : span.text().parts().stream())
-                    .flatMap(each -> each.from().variables().stream())
-                    .map(StatementTemplate::index)
-                    .toList();
+            List<Integer> used = variablesOf(span);
             keyVariables.addAll(used);
+            if (verb.equals(RowAccess.INSERT)) {
+                used.forEach(each -> randomLeads.put(each, 0L));
+            }
             if (table.hasType(column, "citext")) {
                 caselessVariables.addAll(used);
             }
         });
+    }
+
+    private static List<Integer> variablesOf(KeySpan span) {
+        return (span.text() == null ? Stream.of(span) : span.text().parts().stream())
+                .flatMap(each -> each.from().variables().stream())
+                .map(StatementTemplate::index)
+                .toList();
+    }
+
+    /** Returns true if most logged values of an inserted column look random, so that no client has counted them up. */
+    boolean insertsRandomText(KeyedRows access, String column) {
+        KeySpan span = access.values().get(column);
+        List<Integer> used = span == null ? List.of() : variablesOf(span);
+        return used.size() == 1 && randomLeads.getOrDefault(used.getFirst(), 0L) > 0;
+    }
+
+    private static long randomLead(List<String> values) {
+        return values.stream()
+                .mapToLong(each -> each != null && RANDOM_TEXT.matcher(each).matches() ? 1 : -1)
+                .sum();
     }
 
     boolean mayLock() {
@@ -176,8 +205,9 @@ public final class StatementTemplate {
         return elements;
     }
 
-    /** Returns the codes of the first elements of an execution. */
+    /** Returns the codes of the first elements of an execution, and notes whether its keys look random. */
     long[] codes(List<List<String>> logged, int elements) {
+        randomLeads.replaceAll((variable, lead) -> lead + randomLead(logged.get(variable)));
         List<List<String>> variables = caselessVariables.isEmpty() ? logged : new ArrayList<>(logged);
         for (int each : caselessVariables) {
             variables.set(

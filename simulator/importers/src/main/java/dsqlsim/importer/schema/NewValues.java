@@ -15,7 +15,7 @@ public final class NewValues {
 
     /** Functions that keep different arguments different. */
     private static final Set<String> DISTINGUISHING = SqlParser.words(
-            "md5 sha256 encode lower upper replace lpad to_char to_hex format concat concat_ws floor ceil round trunc");
+            "md5 sha256 encode lower upper replace to_hex format concat concat_ws floor ceil round trunc");
 
     private static final List<String> WIDE_TYPES = List.of(
             "text",
@@ -40,6 +40,9 @@ public final class NewValues {
     /** A text of this length holds all digits of a UUID. */
     private static final BigDecimal LENGTH_MIN = BigDecimal.valueOf(32);
 
+    /** From this position on, too few of 32 digits remain. */
+    private static final BigDecimal LATE_START = BigDecimal.valueOf(26);
+
     private static final int DEPTH_MAX = 20;
 
     private final SqlSchema schema;
@@ -51,6 +54,12 @@ public final class NewValues {
     /** Returns true if an expression is NULL or always new. Any other value may equal an existing key. */
     public boolean includes(SqlTokens expression) {
         return expression.peek().equals("null") || isNew(expression.copy(), 0);
+    }
+
+    /** The same for a column without a default, which is a serial, an identity or NULL unless it is generated from others. */
+    public boolean includesImplicit(SqlTable table, String column) {
+        return !table.generatedColumns.contains(column)
+                && !schema.cyclingSequences.contains(SqlSchema.sequenceOf(table, column));
     }
 
     private boolean isNew(SqlTokens sql, int depth) {
@@ -95,7 +104,19 @@ public final class NewValues {
         if (arguments.isEmpty() && name.equals("random")) {
             return sql.acceptAny(List.of("* (", "*")) ? consumesFactor(sql) : sql.atEnd() || sql.accept(":: text");
         }
+        if (name.equals("nextval")) {
+            return arguments.stream().noneMatch(this::mayCycle);
+        }
         return RANDOM.contains(name) || ORDERED.contains(name) || isNewCall(name, arguments, depth);
+    }
+
+    /** A sequence that no literal names can be any of them. */
+    private boolean mayCycle(SqlTokens sequence) {
+        return !schema.cyclingSequences.isEmpty()
+                && (!SqlTokens.isString(sequence.peek())
+                        || SqlTokens.of(SqlTokens.content(sequence.peek())).rest().stream()
+                                .map(SqlTokens::identifier)
+                                .anyMatch(schema.cyclingSequences::contains));
     }
 
     /** Returns true for a plain {@code random()}, which rounding turns into 0 or 1. */
@@ -122,12 +143,31 @@ public final class NewValues {
                 yield isNew(SqlTokens.of(value + " :: " + String.join(" ", type.rest())), depth + 1);
             }
             case "gen_random_bytes" -> consumesNumber(arguments.getFirst(), BigDecimal.valueOf(BYTES_MIN));
-            case "left", "substr", "substring" ->
-                arguments.size() == (name.equals("left") ? 2 : 3)
-                        && consumesNumber(arguments.getLast(), BigDecimal.valueOf(DIGITS_MIN))
-                        && (arguments.getFirst().peek().equals("md5")
-                                || arguments.getFirst().rest().stream().noneMatch(ORDERED::contains))
+            // Both functions lose a number that has more digits than they allow.
+            case "lpad" ->
+                arguments.size() > 1
+                        && consumesNumber(arguments.get(1), BigDecimal.valueOf(DIGITS_MIN))
+                        && arguments.getFirst().rest().stream()
+                                .filter(ORDERED::contains)
+                                .allMatch("nextval"::equals)
                         && isNew(arguments.getFirst(), depth + 1);
+            case "to_char" ->
+                SqlTokens.isString(arguments.getLast().peek())
+                        && arguments.getLast().peek().replaceAll("[^09]", "").length() >= DIGITS_MIN
+                        && !isFraction(arguments)
+                        && isNew(arguments.getFirst(), depth + 1);
+            case "left" -> arguments.size() == 2 && isNewPart(arguments.getFirst(), arguments.getLast(), depth);
+            case "substr", "substring" -> {
+                if (arguments.size() == 1) {
+                    SqlTokens length = arguments.getFirst();
+                    SqlTokens start = length.until("for");
+                    SqlTokens text = start.until("from");
+                    yield !consumesNumber(start, LATE_START) && isNewPart(text, length, depth);
+                }
+                yield arguments.size() == 3
+                        && !consumesNumber(arguments.get(1), LATE_START)
+                        && isNewPart(arguments.getFirst(), arguments.getLast(), depth);
+            }
             default -> {
                 List<SqlRoutine> routines = schema.routines.stream()
                         .filter(each -> each.name.name().equals(name))
@@ -135,6 +175,13 @@ public final class NewValues {
                 yield !routines.isEmpty() && routines.stream().allMatch(each -> isNew(each.body.result(), depth + 1));
             }
         };
+    }
+
+    /** A part of a text is new if it is long, and all its digits are random. */
+    private boolean isNewPart(SqlTokens text, SqlTokens length, int depth) {
+        return consumesNumber(length, BigDecimal.valueOf(DIGITS_MIN))
+                && (text.peek().equals("md5") || text.rest().stream().noneMatch(ORDERED::contains))
+                && isNew(text, depth + 1);
     }
 
     /** Consumes a type. A small length could cut the value short. */

@@ -32,6 +32,15 @@ final class ObjectChanges {
             } else {
                 routine.body = routine.body.with(sql);
             }
+        } else if (kind.equals("sequence")) {
+            sql.accept("if exists");
+            String name = sql.qualifiedName().name();
+            if (!sql.accept("rename to")) {
+                schema.setCycling(name, sql);
+            } else if (schema.cyclingSequences.contains(name)) {
+                // Earlier defaults keep the old name.
+                schema.cyclingSequences.add(sql.name());
+            }
         } else if (sql.contains("rename to")) {
             String from = sql.qualifiedName().name();
             sql.skipPast("rename to");

@@ -304,6 +304,11 @@ public final class SchemaReader {
             schema.mention(sql.qualifiedName(), path).statistics.putIfAbsent(name, item);
             return;
         }
+        if (sql.acceptAny(List.of("sequence", "temp sequence", "temporary sequence", "unlogged sequence"))) {
+            sql.accept("if not exists");
+            schema.setCycling(sql.qualifiedName().name(), sql);
+            return;
+        }
         if (sql.acceptAny(OTHER_OBJECTS)) {
             return;
         }

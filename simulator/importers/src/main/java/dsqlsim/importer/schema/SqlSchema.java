@@ -24,6 +24,9 @@ public final class SqlSchema {
     /** The default of each domain that has one, by the same name. */
     final Map<String, SqlTokens> domainDefaults = new LinkedHashMap<>();
 
+    /** The unqualified names of the sequences that start again after their last value. */
+    final Set<String> cyclingSequences = new LinkedHashSet<>();
+
     /** The search path of a new session. */
     public SearchPath defaultPath = SearchPath.DEFAULT;
 
@@ -100,6 +103,20 @@ public final class SqlSchema {
                                         ? QualifiedName.PUBLIC
                                         : path.schemas().get(0));
         return new QualifiedName(namespace, name.name());
+    }
+
+    /** Applies CYCLE or NO CYCLE among the options of a sequence. */
+    void setCycling(String sequence, SqlTokens options) {
+        if (options.contains("no cycle")) {
+            cyclingSequences.remove(sequence);
+        } else if (options.copy().until("owned").contains("cycle")) {
+            cyclingSequences.add(sequence);
+        }
+    }
+
+    /** Returns the name that PostgreSQL gives to the sequence of a serial or an identity. */
+    static String sequenceOf(SqlTable table, String column) {
+        return generatedName(table, List.of(column), "seq", _ -> false);
     }
 
     /** Returns the table of the index that a name stands for, or null. */

@@ -131,8 +131,11 @@ final class TableChange {
             TableDefinition.setDefault(table, column, sql);
         } else if (sql.acceptAny(List.of("type", "set data type"))) {
             TableDefinition.setType(table, column, DeclaredType.read(item, sql));
-        } else if (sql.accept("add generated") && table.types.containsKey(column)) {
-            table.identities.put(item, table.types.get(column));
+        } else {
+            if (sql.accept("add generated") && table.types.containsKey(column)) {
+                table.identities.put(item, table.types.get(column));
+            }
+            TableDefinition.setCycling(schema, table, column, sql);
         }
     }
 

@@ -112,8 +112,7 @@ final class InsertTranslator {
             SqlTokens value = row.containsKey(column)
                     ? SqlTokens.of(row.get(column).toString())
                     : table.computedDefaults.get(column);
-            // A column without a default is a serial, an identity or NULL.
-            if (value == null ? !table.generatedColumns.contains(column) : newValues.includes(value)) {
+            if (value == null ? newValues.includesImplicit(table, column) : newValues.includes(value)) {
                 return;
             }
         }
