@@ -262,6 +262,21 @@ class EndpointMovesTest {
         assertThat(verdict()).isEqualTo("met");
     }
 
+    /** Each failure precedes a login elsewhere. Among the logins of a loop with the same name, five such pairs can be chance. */
+    @Test
+    void aFewSlowFallbacksPassOnlyUnderTheirOwnName() {
+        for (String name : List.of(UNNAMED, BILLING)) {
+            for (long at = 0; at < END - 100; at += 900) {
+                commit(connect(OTHER, UNNAMED, at), at + 10);
+            }
+            for (long at = FAULT + 500; at < FAULT + 15_000; at += 2_900) {
+                failedLogin(name, at);
+                commit(connect(OTHER, name, at + 100), at + 110);
+            }
+            assertThat(verdict()).as(name).isEqualTo(name.equals(BILLING) ? "met" : "unknown");
+        }
+    }
+
     @Test
     void aNamedProbeCountsOnlyForItsEndpoint() {
         worker(OTHER, UNNAMED, 0, END, 50);
