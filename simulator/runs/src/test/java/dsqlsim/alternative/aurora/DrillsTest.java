@@ -3,7 +3,10 @@ package dsqlsim.alternative.aurora;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.OutageSpan;
+import dsqlsim.report.Outages;
 import java.util.DoubleSummaryStatistics;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,8 +93,13 @@ class DrillsTest {
             for (int at : new int[] {12, 20, 72}) {
                 String workload = "workload=[{arrivals: 5/s, client: hikaricp, timeout: 3s, transactions: {writes: 1},"
                         + " connections: {on-read-only: reconnect, pool: " + pool + "}}]";
-                assertThat(Ran.of(at, PROBE, workload, "duration=2m", "faults.f.at=" + at + "s")
-                                .rto("f", "us-east-1", "write"))
+                FaultResult.RecoveryTime writes = Outages.longest(
+                                Ran.of(at, PROBE, workload, "duration=2m", "faults.f.at=" + at + "s")
+                                        .fault("f"))
+                        .orElseThrow();
+                // Some connections can reach the new writer for a while, so the outage can have a pause.
+                List<OutageSpan> parts = writes.downtime().outages();
+                assertThat(parts.isEmpty() ? writes.seconds() : parts.getLast().to() - parts.getFirst().from())
                         .as("a pool of %d, at %d s", pool, at)
                         .isBetween(29.0, 36.0);
             }

@@ -87,7 +87,7 @@ class EverydayFailuresTest {
                 Assessments.system(system, "workload.api.routing={failover: [us-east-2]}"), "failback");
 
         assertThat(stays.measured().verdict()).isEqualTo(Verdict.UNKNOWN);
-        assertThat(stays.share().reason()).contains("did not return before the region");
+        assertThat(stays.share().reason()).contains("did not return by itself", "assess.failback-after");
         assertThat(moves.measured().verdict()).isEqualTo(Verdict.MET);
     }
 
