@@ -345,10 +345,10 @@ class CorrectedInputsTest {
     /** The last failure comes after 142 s, but users move for 150 s. */
     @Test
     void theLastUsersOfASwitchNeedNotSendARequest() throws IOException {
-        assertThat(answer("sparse-switch", "run", "--no-checks", "--set=objectives.rto=151s"))
+        assertThat(answer("sparse-switch", "run", "--no-checks", "--set=objectives.rto=151s", "--repeat=1"))
                 .startsWith("UNKNOWN")
                 .contains("--repeat 20");
-        assertThat(answer("sparse-switch", "run", "--no-checks", "--set=objectives.rto=160s"))
+        assertThat(answer("sparse-switch", "run", "--no-checks", "--set=objectives.rto=160s", "--repeat=1"))
                 .startsWith("PASS");
     }
 

@@ -14,6 +14,7 @@ import dsqlsim.explore.Exploration;
 import dsqlsim.explore.GeneratedFailure;
 import dsqlsim.kit.AnyScenario;
 import dsqlsim.kit.Dsqlsim;
+import dsqlsim.report.PassStatus;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.scale.ScaleModel;
 import dsqlsim.testing.Campaign;
@@ -23,6 +24,8 @@ import java.util.Random;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One failure with one seed has the same verdict in {@code assess}, a search, a Java property, and {@code run} on the saved cell. */
 @Tag("slow")
@@ -60,6 +63,28 @@ class FourWaysAgreeTest implements AnswerProperty {
     @Test
     void aFailbackThatWaitsForTheRepairIsUnknown() {
         assertThat(agreedVerdict(FAILBACK, "failback")).isEqualTo(Verdict.UNKNOWN);
+    }
+
+    /** Only the repair can end the outage of this system's one region. */
+    @ParameterizedTest
+    @CsvSource({
+        "500ms, before-repair, UNKNOWN",
+        "1s, before-repair, UNKNOWN",
+        "60s, before-repair, UNKNOWN",
+        "60s, after-repair, PASS"
+    })
+    void oneRunRelatesItsRecoveryToTheRepair(String length, String recover, PassStatus status) {
+        String text = """
+                dsqlsim: 1
+                duration: 200s
+                repeat: 1
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload: [{name: app, arrivals: 10/s, transactions: {reads: 1, writes: 1}, timeout: 2s}]
+                faults: [{id: x, at: 15s, for: %s, region-outage: us-east-1}]
+                objectives: {failures: {x: {rto: 60s, recover: %s}}}
+                """.formatted(length, recover);
+
+        assertThat(PassStatus.of(Dsqlsim.yaml(text).run().result())).isEqualTo(status);
     }
 
     @Test

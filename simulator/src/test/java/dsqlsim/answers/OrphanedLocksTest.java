@@ -42,8 +42,10 @@ class OrphanedLocksTest {
     @Test
     void theDurationOfTheHeadlineGivesAVerdict() throws IOException {
         assertThat(forwarded("--set=duration=125s")).contains("set 'duration: 500s'");
-        assertThat(forwarded("--set=duration=500s")).startsWith("PASS");
-        assertThat(forwarded("--set=duration=350s")).startsWith("PASS");
+        assertThat(forwarded("--set=duration=500s", "--repeat=1")).startsWith("PASS");
+        assertThat(forwarded("--set=duration=350s", "--repeat=1")).startsWith("PASS");
+        // That seed is lucky.
+        assertThat(forwarded("--set=duration=500s")).startsWith("FAIL");
 
         String paused = "--set=faults=[{at: 10s, pause: {role: application, zone: eu-west-1b}}]";
         assertThat(scripted(paused)).contains("set 'duration: 7370s'").doesNotContain("engine.keepalive");

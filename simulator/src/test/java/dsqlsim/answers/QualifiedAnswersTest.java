@@ -33,6 +33,7 @@ class QualifiedAnswersTest {
         String report = run("""
                 dsqlsim: 1
                 duration: 55s
+                repeat: 1
                 topology: {architecture: dsql-single-region}
                 workload: [{name: app, arrivals: 20/s, retry: none, transactions: {writes: 1}}]
                 faults: [{at: 10s, for: 30s, conflict: {share: %s}}]

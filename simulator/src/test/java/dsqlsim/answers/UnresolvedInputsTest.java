@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsqlsim.answers.UnresolvedInput.Check;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,18 +19,13 @@ class UnresolvedInputsTest {
     /** A stored system with two draws. */
     private static final String STORED = "limitations/change-near-the-tolerance";
 
-    /** A normal build runs the inputs that need only plain runs. */
-    static Stream<UnresolvedInput> inputs() throws IOException {
-        return UnresolvedInput.all().stream()
-                .filter(input -> Campaign.isFull()
-                        || input.checks().stream()
-                                .allMatch(each -> each.command().startsWith("run --set")));
+    static List<UnresolvedInput> inputs() throws IOException {
+        return UnresolvedInput.all();
     }
 
     @ParameterizedTest
     @MethodSource("inputs")
-    @Tag("slow")
-    @Tag("campaign")
+    @FullOnly
     void keepsItsSymptom(UnresolvedInput input) throws Exception {
         for (Check check : input.checks()) {
             assertThat(input.outcome(check))

@@ -182,7 +182,12 @@ record ColumnRecords(Trials trials) {
             return null;
         }
         Extent longest = shownIsLongest ? shown.downtime() : all.downtime();
-        double rto = Math.max(downtime(shown), shownIsLongest ? 0 : longest.seconds());
+        double rto = runs.stream()
+                .map(each -> each.measured().effect())
+                .filter(Objects::nonNull)
+                .mapToDouble(ColumnRecords::downtime)
+                .filter(Double::isFinite)
+                .reduce(Math.max(downtime(shown), shownIsLongest ? 0 : longest.seconds()), Math::max);
         boolean ends = Double.isFinite(rto) && (shownIsLongest || all.end() != OutageEnd.OPEN);
         long missed =
                 runs.stream().filter(each -> each.verdict() == Verdict.MISSED).count();

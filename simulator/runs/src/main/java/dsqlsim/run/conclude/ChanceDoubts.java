@@ -78,9 +78,13 @@ record ChanceDoubts(FinishedRun run, ResultBuilder builder, Measures measures) {
         double longest = fault.rto().stream()
                 .mapToDouble(each -> longestSeconds(each, restOfSwitch(each)))
                 .reduce(0, Math::max);
-        double error = longest - fault.downtime().seconds();
+        // An RTO that counts from the repair grows by as much as the whole outage does.
+        double measured = fault.findings().rtoFrom() == null
+                ? fault.downtime().seconds()
+                : Outages.longest(fault).map(RecoveryTime::seconds).orElse(0.0);
+        double error = longest - measured;
         String reason = "the recovery timers of '" + fault.id() + "' are random, and another seed can take "
-                + Figures.duration(longest);
+                + Figures.duration(fault.findings().rtoFrom() == null ? longest : fault.downtime().seconds() + error);
         return error <= 0
                 ? Optional.empty()
                 : Optional.of(Doubt.of(WarningKind.RANDOM_TIMERS, reason, RunDoubts.REPEAT)

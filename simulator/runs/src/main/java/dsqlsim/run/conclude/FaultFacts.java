@@ -96,7 +96,9 @@ final class FaultFacts {
 
     /** The scenario chose the time of the repair, so an outage that the repair ended does not show how long a recovery takes. */
     private FaultResult withWaitFor(long repairNanos, FaultResult fault) {
-        Period last = new Period(repairNanos - BACK_BEFORE_REPAIR_NANOS, repairNanos - DISTURBED_NANOS);
+        long from = repairNanos - BACK_BEFORE_REPAIR_NANOS;
+        // A shorter fault leaves no time to show a recovery, so any outage may have waited for its repair.
+        Period last = new Period(from, from <= fault.at() * 1e9 ? run.endNanos() : repairNanos - DISTURBED_NANOS);
         if (fault.healed() == null || builder.downtimeWithin(fault.id(), last) == 0) {
             return fault;
         }

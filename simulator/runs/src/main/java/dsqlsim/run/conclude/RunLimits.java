@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one run shows about each limit on harm. A confirmation reads nothing else of a run.
+ * The evidence of one run on each limit on harm. A confirmation reads nothing else of a run.
  *
  * @param events the simulated events that the run took, with its control runs
  * @param seconds the simulated time
