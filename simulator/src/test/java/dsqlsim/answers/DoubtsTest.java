@@ -135,13 +135,14 @@ class DoubtsTest {
     }
 
     @Test
-    void aSweepHasNoDoubtAboutChance(@TempDir Path folder) throws IOException {
-        CommandAnswer sweep = CommandAnswer.of(text("lucky"), "sweep", "--vary=workload.app.timeout=2s,3s");
-        CommandAnswer stored = CommandAnswer.of(text("lucky"), "run", "--repeat=2", "--out=" + folder.resolve("runs"));
+    void furtherSeedsDecideADoubtAboutChance(@TempDir Path folder) throws IOException {
+        String text = text("lucky").replace("repeat: 1\n", "");
+        CommandAnswer sweep = CommandAnswer.of(text, "sweep", "--vary=workload.app.timeout=2s");
+        CommandAnswer stored = CommandAnswer.of(text, "run", "--repeat=2", "--out=" + folder.resolve("runs"));
 
-        assertThat(sweep.status()).as(sweep.text()).isZero();
+        assertThat(sweep.status()).as(sweep.text()).isOne();
         assertThat(sweep.text()).doesNotContain("UNKNOWN", "timers of");
-        assertThat(stored.badge()).isEqualTo(PassStatus.UNKNOWN);
+        assertThat(stored.badge()).isEqualTo(PassStatus.FAIL);
     }
 
     @Test
@@ -190,10 +191,10 @@ class DoubtsTest {
 
     @Test
     void aDoubtOfALaterRunNamesItsStep() throws IOException {
-        CommandAnswer answer = CommandAnswer.of(text("lucky"), "run", "--repeat=2");
+        CommandAnswer answer = CommandAnswer.of(text("lucky"), "run", "--repeat=2", "--set=measure.confirm-budget=1");
 
         assertThat(answer.badge()).isEqualTo(PassStatus.UNKNOWN);
-        assertThat(answer.text().replaceAll("\\s+", " ")).contains("--repeat 20");
+        assertThat(answer.text().replaceAll("\\s+", " ")).contains("measure.confirm-budget");
     }
 
     @Test

@@ -70,8 +70,8 @@ class FourWaysAgreeTest implements AnswerProperty {
     @CsvSource({
         "500ms, before-repair, UNKNOWN",
         "1s, before-repair, UNKNOWN",
-        "60s, before-repair, UNKNOWN",
-        "60s, after-repair, PASS"
+        "30s, before-repair, UNKNOWN",
+        "30s, after-repair, PASS"
     })
     void oneRunRelatesItsRecoveryToTheRepair(String length, String recover, PassStatus status) {
         String text = """

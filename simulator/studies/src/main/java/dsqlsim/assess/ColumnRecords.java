@@ -178,16 +178,17 @@ record ColumnRecords(Trials trials) {
         // Every run that lasts until the repair is as long as any other.
         boolean shownIsLongest =
                 shown.downtime().is(ExtentKind.UNTIL_REPAIR) || all.downtime().equals(shown.downtime());
-        if (miss == null && shownIsLongest && Objects.equals(rpo, shown.rpo())) {
-            return null;
-        }
         Extent longest = shownIsLongest ? shown.downtime() : all.downtime();
         double rto = runs.stream()
                 .map(each -> each.measured().effect())
                 .filter(Objects::nonNull)
-                .mapToDouble(ColumnRecords::downtime)
-                .filter(Double::isFinite)
+                .map(each -> each.rto() == null ? each.back() : each.rto())
+                .filter(Objects::nonNull)
                 .reduce(Math.max(downtime(shown), shownIsLongest ? 0 : longest.seconds()), Math::max);
+        boolean shownIsWorst = shownIsLongest && (shown.rto() == null || shown.rto() >= rto);
+        if (miss == null && shownIsWorst && Objects.equals(rpo, shown.rpo())) {
+            return null;
+        }
         boolean ends = Double.isFinite(rto) && (shownIsLongest || all.end() != OutageEnd.OPEN);
         long missed =
                 runs.stream().filter(each -> each.verdict() == Verdict.MISSED).count();

@@ -110,8 +110,11 @@ class FailoverPageTest {
     @Test
     @Tag("slow")
     void aLossyLinkIsVisible() {
-        String page = HtmlReport.render(
-                Dsqlsim.scenario("lossy-peer").set("duration", "28s").set("repeat", "1").run().result());
+        String page = HtmlReport.render(Dsqlsim.scenario("lossy-peer")
+                .set("duration", "28s")
+                .set("repeat", "1")
+                .run()
+                .result());
         assertThat(scenes(page).get(1)).contains("link lossy\" data-of=\"us-east-1 and us-east-2");
         assertThat(timeline(page)).containsSubsequence("is evicted", "elects a leader in us-east-1");
     }

@@ -84,7 +84,10 @@ record ChanceDoubts(FinishedRun run, ResultBuilder builder, Measures measures) {
                 : Outages.longest(fault).map(RecoveryTime::seconds).orElse(0.0);
         double error = longest - measured;
         String reason = "the recovery timers of '" + fault.id() + "' are random, and another seed can take "
-                + Figures.duration(fault.findings().rtoFrom() == null ? longest : fault.downtime().seconds() + error);
+                + Figures.duration(
+                        fault.findings().rtoFrom() == null
+                                ? longest
+                                : fault.downtime().seconds() + error);
         return error <= 0
                 ? Optional.empty()
                 : Optional.of(Doubt.of(WarningKind.RANDOM_TIMERS, reason, RunDoubts.REPEAT)

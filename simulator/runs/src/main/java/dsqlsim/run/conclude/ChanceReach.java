@@ -5,6 +5,7 @@ import dsqlsim.fault.Action;
 import dsqlsim.fault.ClockFault;
 import dsqlsim.fault.Crash;
 import dsqlsim.fault.Fault;
+import dsqlsim.fault.FaultTrait;
 import dsqlsim.fault.Outage;
 import dsqlsim.fault.Partition;
 import dsqlsim.fault.Roles;
@@ -109,13 +110,13 @@ final class ChanceReach {
 
     /** Returns the longest time for which a client can wait on a connection that a fault has killed. */
     private static double deadConnectionSeconds(Action action, WorkloadSpec clients) {
-        boolean spared = action instanceof ClockFault
+        boolean spared = FaultTrait.AFFECTS_CLOCKS.holdsFor(action)
                 || action.targets().stream()
                         .allMatch(each -> each.isPlace()
                                 ? !each.region().equals(clients.region())
                                         && !each.region()
                                                 .equals(clients.routing().home())
-                                : action instanceof Crash && INNER_ROLES.contains(each.role()));
+                                : INNER_ROLES.contains(each.role()));
         if (spared) {
             return 0;
         }

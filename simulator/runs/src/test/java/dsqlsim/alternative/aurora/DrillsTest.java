@@ -99,7 +99,11 @@ class DrillsTest {
                         .orElseThrow();
                 // Some connections can reach the new writer for a while, so the outage can have a pause.
                 List<OutageSpan> parts = writes.downtime().outages();
-                assertThat(parts.isEmpty() ? writes.seconds() : parts.getLast().to() - parts.getFirst().from())
+                assertThat(
+                                parts.isEmpty()
+                                        ? writes.seconds()
+                                        : parts.getLast().to()
+                                                - parts.getFirst().from())
                         .as("a pool of %d, at %d s", pool, at)
                         .isBetween(29.0, 36.0);
             }
