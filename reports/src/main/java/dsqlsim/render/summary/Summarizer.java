@@ -435,7 +435,7 @@ public final class Summarizer {
     private List<String> cause(DecidingTimers timers) {
         return new ConfirmationReport(result)
                 .worst()
-                .map(run -> Stream.ofNullable(run.cause())
+                .map(run -> Optional.ofNullable(run.cause()).stream()
                         .map(each -> "With seed " + run.seed() + ": " + each)
                         .toList())
                 .or(() -> WorstOutage.explained(result).map(each -> cause(each, timers)))
