@@ -82,7 +82,7 @@ final class ChanceReach {
                         .mapToDouble(each -> switch (each.retry().backoff()) {
                             case RetrySpec.Delay fixed -> fixed.delay().quantile(0.99);
                             case RetrySpec.ExponentialBackoff growing ->
-                                Math.min(growing.capNanos(), THIRD_RETRY_FACTOR * growing.baseNanos());
+                                Math.min((double) growing.capNanos(), THIRD_RETRY_FACTOR * growing.baseNanos());
                         })
                         .max()
                         .orElseThrow()
