@@ -114,7 +114,12 @@ class FileNamesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"assess, assessment.md", "assess, junit.xml", "risk, risk.md", "sweep --vary seed=1, sweep.csv"})
+    @CsvSource({
+        "assess, assessment.md",
+        "assess, junit.xml",
+        "risk, risk.md",
+        "sweep --vary membership.detect=2s, sweep.csv"
+    })
     void aFolderOfOtherWorkIsRefused(String command, String file) throws IOException {
         write("a.yaml", UNNAMED);
         write(file, "my notes");

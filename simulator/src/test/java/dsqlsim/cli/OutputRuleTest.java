@@ -176,7 +176,7 @@ class OutputRuleTest {
             assess @tiny.yaml @other.yaml --out @          | plan.json    | {}
             assess @tiny.yaml @other.yaml --json @f        | f            | {"dsqlsim-assessment": 1}
             assess @tiny.yaml --json @f                    | f            | {"dsqlsim-review": 1}
-            sweep @tiny.yaml --vary seed=1,2 --out @       | sweep.csv    | a,b;
+            sweep @tiny.yaml --vary membership.detect=2s,3s --out @ | sweep.csv    | a,b;
             history @h.json --json @f                      | f            | {"histories": [{"name": "h", "init": {}}]}
             init region-loss @new.yaml                     | dsqlsim.schema.json | {"$schema": "mine"}
             import log --schema @schema.sql --report @f    | f            | 2026-01-01 00:00:00 UTC,app;
@@ -291,7 +291,7 @@ class OutputRuleTest {
                 "assess @tiny.yaml",
                 "assess @tiny.yaml @other.yaml",
                 "risk @tiny.yaml",
-                "sweep @tiny.yaml --vary seed=1,2",
+                "sweep @tiny.yaml --vary membership.detect=2s,3s",
                 "drill @tiny.yaml --url none"
             })
     void aFolderRefusesAnotherCommand(String command) throws IOException {
