@@ -15,7 +15,7 @@ import dsqlsim.importer.statement.RowAccess;
 import dsqlsim.importer.statement.RowAccess.KeySpan;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -120,7 +120,7 @@ public final class StatementTemplate {
     private final List<Integer> caselessVariables = new ArrayList<>();
 
     /** For each key variable of an insert, the values that look random minus the other values. */
-    private final Map<Integer, Long> randomLeads = new HashMap<>();
+    private final Map<Integer, Long> randomLeads = new LinkedHashMap<>();
 
     StatementTemplate(int id, SourceItem item, TemplateRole role) {
         this.id = id;
