@@ -20,7 +20,7 @@ class RetryPathsTest {
 
     private final SampleLog log = new SampleLog();
 
-    /** What a session does after its abort. */
+    /** The statements that a session sends after its abort. */
     private interface Sequel {
         void run(int row, int session);
     }

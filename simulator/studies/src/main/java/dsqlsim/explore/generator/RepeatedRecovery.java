@@ -18,7 +18,7 @@ final class RepeatedRecovery {
     /** A fault outlasts the time for its failover by this much, in which clients must be served. */
     private static final int SERVED_MS = 1_500;
 
-    /** A region that was away for a whole round needs about this much longer to catch up and to be readmitted. */
+    /** A region that was down for a whole round needs about this much longer to catch up and to be readmitted. */
     private static final int READMISSION_MS = 4_500;
 
     private static final int DISK_LOSS_MS = 10;
