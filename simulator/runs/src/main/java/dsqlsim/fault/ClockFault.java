@@ -120,19 +120,15 @@ public record ClockFault(List<Target> targets, ClockTrouble wrong) implements Ac
 
     @Override
     public Healing begin(RunningSystem system) {
-        if (wrong instanceof LoseSync) {
-            return system.each(targets, node -> node.clock.loseSync(), node -> node.clock.regainSync());
-        }
-        if (wrong instanceof Drift drift) {
-            return system.each(targets, node -> node.clock.drift(drift.ppm), node -> node.clock.drift(-drift.ppm));
-        }
-        if (wrong instanceof ClockStep step) { // The next synchronisation corrects it, not the end of the fault.
-            return system.once(targets, node -> node.clock.step(step.nanos));
-        }
-        if (wrong instanceof Lie lie) {
-            return system.each(targets, node -> node.clock.lie(lie.nanos), node -> node.clock.lie(-lie.nanos));
-        }
-        return system.each(targets, node -> node.clock.disrupt(), node -> node.clock.undisrupt());
+        return switch (wrong) {
+            case LoseSync _ -> system.each(targets, node -> node.clock.loseSync(), node -> node.clock.regainSync());
+            case Drift drift ->
+                system.each(targets, node -> node.clock.drift(drift.ppm), node -> node.clock.drift(-drift.ppm));
+            // The next synchronisation corrects a step, not the end of the fault.
+            case ClockStep step -> system.once(targets, node -> node.clock.step(step.nanos));
+            case Lie lie -> system.each(targets, node -> node.clock.lie(lie.nanos), node -> node.clock.lie(-lie.nanos));
+            case Disrupt _ -> system.each(targets, node -> node.clock.disrupt(), node -> node.clock.undisrupt());
+        };
     }
 
     @Override

@@ -120,10 +120,11 @@ final class BurstShare {
     /** Returns the connections that a workload holds at the end of the stall. */
     private double filled(WorkloadSpec workload) {
         double busy = workload.client().poolOrigin().needed();
-        if (workload.arrivals() instanceof ArrivalsSpec.OpenLoop open) {
-            busy += open.ratePerSecond() * stallNanos / 1e9;
-        } else if (workload.arrivals() instanceof ArrivalsSpec.Closed closed) {
-            busy /= Math.max(1, closed.think().mean() / stallNanos);
+        switch (workload.arrivals()) {
+            case ArrivalsSpec.OpenLoop open -> busy += open.ratePerSecond() * stallNanos / 1e9;
+            case ArrivalsSpec.Closed closed ->
+                busy /= Math.max(1, closed.think().mean() / stallNanos);
+            case ArrivalsSpec.Schedule _ -> {}
         }
         return Math.min(busy, workload.connections().pool());
     }

@@ -72,12 +72,14 @@ public final class OfferedLoad {
 
     /** Returns the length of the queue after some time at a constant load. */
     private double queueAfter(double queue, double factor, double seconds) {
-        if (workload.arrivals() instanceof ArrivalsSpec.Closed closed) {
-            return closed.count() * factor;
-        }
-        if (workload.arrivals() instanceof ArrivalsSpec.Schedule schedule) {
-            return schedule.transactions().size() * factor;
-        }
+        return switch (workload.arrivals()) {
+            case ArrivalsSpec.OpenLoop _ -> openQueueAfter(queue, factor, seconds);
+            case ArrivalsSpec.Closed closed -> closed.count() * factor;
+            case ArrivalsSpec.Schedule schedule -> schedule.transactions().size() * factor;
+        };
+    }
+
+    private double openQueueAfter(double queue, double factor, double seconds) {
         // A fitted pool grows with any load, so it cannot show that the database keeps up.
         int pool = (workload.client().poolOrigin().isFitted()
                         ? WorkloadSpec.ConnectionsSpec.DEFAULT
@@ -118,9 +120,6 @@ public final class OfferedLoad {
     }
 
     public static double perSecond(ArrivalsSpec arrivals) {
-        if (arrivals instanceof ArrivalsSpec.Closed closed) {
-            return closed.count() * 1e9 / (closed.think().mean() + ASSUMED_LATENCY_NANOS);
-        }
-        return arrivals instanceof ArrivalsSpec.OpenLoop open ? open.ratePerSecond() : 0;
+        return arrivals.perSecond(ASSUMED_LATENCY_NANOS);
     }
 }

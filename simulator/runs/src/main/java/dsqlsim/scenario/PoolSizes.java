@@ -59,20 +59,24 @@ public final class PoolSizes {
             FailoverLatency latency = new FailoverLatency(topology, workloads, i, settings, delays);
             double needed = 0;
             double wanted = 0;
-            if (workload.arrivals() instanceof ArrivalsSpec.Closed closed) {
-                needed = Math.ceil(closed.count() * surge.applyAsDouble(workload));
-                wanted = needed;
-            } else if (workload.arrivals() instanceof ArrivalsSpec.OpenLoop open) {
-                double perNano = open.ratePerSecond() * surge.applyAsDouble(workload) / 1e9;
-                needed = bounded(perNano * latency.meanNanos());
-                wanted = Math.max(LEAST, withSpare(needed));
-                for (Fault fault : faults) {
-                    double impaired = FaultTraits.impairment(fault.action())
-                            .map(latency::meanNanos)
-                            .orElse(0.0);
-                    wanted = Math.max(wanted, 2 * bounded(perNano * impaired));
+            switch (workload.arrivals()) {
+                case ArrivalsSpec.Closed closed -> {
+                    needed = Math.ceil(closed.count() * surge.applyAsDouble(workload));
+                    wanted = needed;
                 }
-                wanted = 10 * Math.ceil(bounded(wanted) / 10);
+                case ArrivalsSpec.OpenLoop open -> {
+                    double perNano = open.ratePerSecond() * surge.applyAsDouble(workload) / 1e9;
+                    needed = bounded(perNano * latency.meanNanos());
+                    wanted = Math.max(LEAST, withSpare(needed));
+                    for (Fault fault : faults) {
+                        double impaired = FaultTraits.impairment(fault.action())
+                                .map(latency::meanNanos)
+                                .orElse(0.0);
+                        wanted = Math.max(wanted, 2 * bounded(perNano * impaired));
+                    }
+                    wanted = 10 * Math.ceil(bounded(wanted) / 10);
+                }
+                case ArrivalsSpec.Schedule _ -> {}
             }
             if (!isFitted(workload)) {
                 int pool = workload.connections().pool();

@@ -125,10 +125,7 @@ final class WorkloadDemand {
     private double perSecond(double latencyNanos) {
         double latency = Math.max(1, latencyNanos);
         double byPool = workload.connections().pool() * 1e9 / latency;
-        if (workload.arrivals() instanceof ArrivalsSpec.Closed closed) {
-            return Math.min(byPool, closed.count() * 1e9 / (closed.think().mean() + latency));
-        }
-        return workload.arrivals() instanceof ArrivalsSpec.OpenLoop open ? Math.min(byPool, open.ratePerSecond()) : 0;
+        return Math.min(byPool, workload.arrivals().perSecond(latency));
     }
 
     private double latencyNanos(Plan plan) {

@@ -7,6 +7,22 @@ import java.util.List;
 
 /** The times at which transactions are offered. */
 public sealed interface ArrivalsSpec {
+    /** Returns the number of clients of a closed loop, and otherwise 0. */
+    default int clients() {
+        return switch (this) {
+            case Closed closed -> closed.count;
+            case OpenLoop _, Schedule _ -> 0;
+        };
+    }
+
+    /** Returns the steady rate if each transaction takes the given time. A schedule has no steady rate, and gives 0. */
+    default double perSecond(double latencyNanos) {
+        return switch (this) {
+            case OpenLoop open -> open.ratePerSecond;
+            case Closed closed -> closed.count * 1e9 / (closed.think.mean() + latencyNanos);
+            case Schedule _ -> 0;
+        };
+    }
 
     /** An open loop: a Poisson process that does not care how the database is doing. */
     record OpenLoop(double ratePerSecond) implements ArrivalsSpec {

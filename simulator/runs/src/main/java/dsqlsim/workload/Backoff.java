@@ -18,10 +18,13 @@ public final class Backoff {
      * @param key the bits of the draw, already well mixed
      */
     public long nanos(int attempt, long previousNanos, long key) {
-        if (spec instanceof RetrySpec.Delay delay) {
-            return delay.delay().sample(key);
-        }
-        RetrySpec.ExponentialBackoff law = (RetrySpec.ExponentialBackoff) spec;
+        return switch (spec) {
+            case RetrySpec.Delay fixed -> fixed.delay().sample(key);
+            case RetrySpec.ExponentialBackoff law -> exponential(law, attempt, previousNanos, key);
+        };
+    }
+
+    private static long exponential(RetrySpec.ExponentialBackoff law, int attempt, long previousNanos, long key) {
         double e = Math.min((double) law.capNanos(), Math.scalb((double) law.baseNanos(), attempt - 1));
         return Math.round(
                 switch (law.jitter()) {

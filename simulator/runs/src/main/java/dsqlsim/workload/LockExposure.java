@@ -105,10 +105,7 @@ final class LockExposure {
         List<TransactionSpec> mix = load.spec.transactions();
         double share = mix.get(kind).weight()
                 / mix.stream().mapToDouble(TransactionSpec::weight).sum();
-        double all = load.spec.arrivals() instanceof ArrivalsSpec.Closed closed
-                ? closed.count() / (closed.think().mean() / 1e9 + MIN_LATENCY_SECONDS)
-                : ((ArrivalsSpec.OpenLoop) load.spec.arrivals()).ratePerSecond();
-        return share * all * load.loadFactor;
+        return share * load.spec.arrivals().perSecond(MIN_LATENCY_SECONDS * 1e9) * load.loadFactor;
     }
 
     /** Returns the share of a type's requests that need a locked row. Adds actions that take the earlier locks of the first such requests. */

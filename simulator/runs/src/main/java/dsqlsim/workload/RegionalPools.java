@@ -65,7 +65,7 @@ final class RegionalPools {
     }
 
     void start() {
-        newClients = at.spec().arrivals() instanceof ArrivalsSpec.Closed closed ? closed.count() : 0;
+        newClients = at.spec().arrivals().clients();
         initialUntilNanos = at.now() + START_NANOS;
         unfilled = at.spec().connections().policy().keptFull()
                 ? at.spec().connections().pool()

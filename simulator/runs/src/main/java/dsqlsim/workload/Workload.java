@@ -110,15 +110,16 @@ final class Workload {
     }
 
     private Arrivals arrivals(ArrivalsSpec spec) {
-        if (spec instanceof ArrivalsSpec.OpenLoop open) {
-            boolean bursts = at.spec().transactions().stream().anyMatch(each -> Bursts.of(each) != null);
-            Arrivals.Sink sink = bursts ? new Bursts(at, plans::kind, this::offerInBurst) : this::offer;
-            return new OpenArrivals(at.simulation(), at.key(), open.ratePerSecond(), sink);
-        }
-        if (spec instanceof ArrivalsSpec.Schedule schedule) {
-            return new ScheduledArrivals(at.simulation(), at.key(), schedule, this::offer);
-        }
-        return new ClosedArrivals(at.simulation(), at.key(), (ArrivalsSpec.Closed) spec, this::offer);
+        return switch (spec) {
+            case ArrivalsSpec.OpenLoop open -> {
+                boolean bursts = at.spec().transactions().stream().anyMatch(each -> Bursts.of(each) != null);
+                Arrivals.Sink sink = bursts ? new Bursts(at, plans::kind, this::offerInBurst) : this::offer;
+                yield new OpenArrivals(at.simulation(), at.key(), open.ratePerSecond(), sink);
+            }
+            case ArrivalsSpec.Closed closed -> new ClosedArrivals(at.simulation(), at.key(), closed, this::offer);
+            case ArrivalsSpec.Schedule schedule ->
+                new ScheduledArrivals(at.simulation(), at.key(), schedule, this::offer);
+        };
     }
 
     void start() {

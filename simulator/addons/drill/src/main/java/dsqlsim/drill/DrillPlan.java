@@ -170,13 +170,12 @@ final class DrillPlan {
     }
 
     private String load(ArrivalsSpec arrivals) {
-        if (arrivals instanceof ArrivalsSpec.OpenLoop open) {
-            return Figures.rate(open.ratePerSecond() * request.scale());
-        }
-        if (arrivals instanceof ArrivalsSpec.Closed closed) {
-            return Figures.counted(clients(closed), "client");
-        }
-        return Figures.counted(((ArrivalsSpec.Schedule) arrivals).transactions().size(), "scheduled transaction");
+        return switch (arrivals) {
+            case ArrivalsSpec.OpenLoop open -> Figures.rate(open.ratePerSecond() * request.scale());
+            case ArrivalsSpec.Closed closed -> Figures.counted(clients(closed), "client");
+            case ArrivalsSpec.Schedule schedule ->
+                Figures.counted(schedule.transactions().size(), "scheduled transaction");
+        };
     }
 
     /** A sentence for each difference between the scenario and the drill. */

@@ -6,6 +6,7 @@ import dsqlsim.dsql.adjudicator.CommitMessages.CommitVerdict;
 import dsqlsim.dsql.adjudicator.CommitOutcome.Abandoned;
 import dsqlsim.dsql.adjudicator.CommitOutcome.Aborted;
 import dsqlsim.dsql.adjudicator.CommitOutcome.Committed;
+import dsqlsim.dsql.adjudicator.CommitOutcome.InDoubt;
 import dsqlsim.dsql.adjudicator.CommitOutcome.Redirected;
 import dsqlsim.dsql.adjudicator.CommitRequest;
 import dsqlsim.dsql.cluster.Config;
@@ -172,16 +173,19 @@ final class Commit {
         session.host.rule(m.attempt == session.attempt().id, "takes-answers-to-its-own-questions");
         session.host.atLeast(m.epoch, highestEpoch, "believes-the-newest-leader");
         session.host.rule(m.shard == request.coordinator(), "only-the-coordinator-answers");
-        if (m.outcome instanceof Committed committed) {
-            session.host.rule(committed.commit() > session.start(), "is-committed-after-its-start");
-            session.committed(m.shard, committed);
-        } else if (m.outcome instanceof Aborted aborted) {
-            if (aborted.row() >= 0) {
-                session.attempt().lostOn(aborted.row(), aborted.winner());
+        switch (m.outcome) {
+            case Committed committed -> {
+                session.host.rule(committed.commit() > session.start(), "is-committed-after-its-start");
+                session.committed(m.shard, committed);
             }
-            session.reject(aborted.refusal());
-        } else {
-            session.unknown();
+            case Aborted aborted -> {
+                if (aborted.row() >= 0) {
+                    session.attempt().lostOn(aborted.row(), aborted.winner());
+                }
+                session.reject(aborted.refusal());
+            }
+            case InDoubt _ -> session.unknown();
+            case Redirected _, Abandoned _ -> throw new IllegalStateException("not a final outcome: " + m.outcome);
         }
     }
 

@@ -81,7 +81,7 @@ record PoolFindings(FinishedRun run, ResultBuilder measured) {
             PoolSize pool = size(i);
             String advice = pool.limit() == null ? ". Increase connections.pool." : ".";
             double waited = measured.waitForConnection(i);
-            int clients = load.arrivals() instanceof ArrivalsSpec.Closed closed ? closed.count() : 0;
+            int clients = load.arrivals().clients();
             boolean oneForEach = !load.hosted()
                     && clients > 0
                     && clients <= size

@@ -12,7 +12,6 @@ import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.text.Durations;
 import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.workload.ApplicationSpec.SwitchKind;
-import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -162,11 +161,7 @@ public record Variation(Map<String, String> values) {
     public static String high(Assumption parameter, Scenario scenario) {
         double perSecond = 0;
         for (WorkloadSpec each : scenario.workloads()) {
-            if (each.arrivals() instanceof ArrivalsSpec.OpenLoop open) {
-                perSecond += open.ratePerSecond();
-            } else if (each.arrivals() instanceof ArrivalsSpec.Closed closed) {
-                perSecond += closed.count() * 1e9 / closed.think().mean();
-            }
+            perSecond += each.arrivals().perSecond(0);
         }
         return perSecond < IDLE_PER_SECOND ? Ledger.highWhenIdle(parameter) : parameter.high();
     }

@@ -70,13 +70,12 @@ public final class RunSize {
 
     /** Returns the expected arrivals per second of a workload. */
     public static double perSecond(Scenario scenario, WorkloadSpec workload) {
-        ArrivalsSpec arrivals = workload.arrivals();
-        if (arrivals instanceof ArrivalsSpec.Closed closed) {
-            return closed.count()
-                    * 1e9
-                    / (closed.think().mean() + meanWorkNanos(scenario.workloads(), workload) + ANSWER_NANOS);
-        }
-        return arrivals instanceof ArrivalsSpec.OpenLoop open ? open.ratePerSecond() : 0;
+        return switch (workload.arrivals()) {
+            case ArrivalsSpec.OpenLoop open -> open.ratePerSecond();
+            case ArrivalsSpec.Closed closed ->
+                closed.perSecond(meanWorkNanos(scenario.workloads(), workload) + ANSWER_NANOS);
+            case ArrivalsSpec.Schedule _ -> 0;
+        };
     }
 
     /** The {@code work} of a transaction with steps is an upper bound, so its mean is sampled. */

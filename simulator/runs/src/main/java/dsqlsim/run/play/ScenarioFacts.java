@@ -104,7 +104,7 @@ public final class ScenarioFacts {
                 kinds,
                 spec.routing().by() != RoutingSpec.By.CLIENT,
                 spec.timeoutNanos(),
-                spec.arrivals() instanceof ArrivalsSpec.Closed closed ? closed.count() : 0,
+                spec.arrivals().clients(),
                 separate
                         ? spec.transactions().stream()
                                 .map(TransactionSpec::name)

@@ -36,12 +36,11 @@ public final class LoadEstimate {
     }
 
     public static double rate(WorkloadSpec workload) {
-        if (workload.arrivals() instanceof ArrivalsSpec.Schedule) {
-            return 0;
-        }
-        return workload.arrivals() instanceof ArrivalsSpec.Closed closed
-                ? closed.count() / (closed.think().mean() / 1e9 + CLOSED_LOOP_SECONDS)
-                : ((ArrivalsSpec.OpenLoop) workload.arrivals()).ratePerSecond();
+        return switch (workload.arrivals()) {
+            case ArrivalsSpec.OpenLoop open -> open.ratePerSecond();
+            case ArrivalsSpec.Closed closed -> closed.count() / (closed.think().mean() / 1e9 + CLOSED_LOOP_SECONDS);
+            case ArrivalsSpec.Schedule _ -> 0;
+        };
     }
 
     /** Returns a lower bound of the time for which a transaction holds its connection. */

@@ -275,7 +275,7 @@ final class LoadSearch {
             scales.add(new WorkloadScale(
                     types,
                     connections(workload, types, minPool, SmallerLoad.room(keepsPoolUse)),
-                    workload.arrivals() instanceof ArrivalsSpec.Closed closed ? closed.count() : 0));
+                    workload.arrivals().clients()));
         }
         return new SmallerLoad(
                 new LoadScale(scales, 0, keepsPoolUse, false),

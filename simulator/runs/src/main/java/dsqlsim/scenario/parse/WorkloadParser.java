@@ -194,7 +194,7 @@ final class WorkloadParser {
     private List<TransactionSpec> transactions(Cursor fields, ArrivalsSpec arrivals) {
         Cursor field = fields.optional(
                 "transactions", "One transaction, or a weighted list. Required unless there is a schedule.");
-        StepScope scope = new StepScope(tables, arrivals instanceof ArrivalsSpec.Closed closed ? closed.count() : 0);
+        StepScope scope = new StepScope(tables, arrivals.clients());
         List<TransactionSpec> mix = field.or(
                 List.of(),
                 each -> each.byForm("transactions", null, list -> mix(list, scope), one -> only(one, scope)));
