@@ -247,6 +247,27 @@ class ThreadsTest {
     }
 
     @Test
+    void aVirtualThreadInheritsThreadLocalsOnlyIfItsBuilderSaysSo() throws Exception {
+        repeat(app -> {
+            InheritableThreadLocal<String> tenant = new InheritableThreadLocal<>();
+            List<String> seen = new ArrayList<>();
+            Runnable read = () -> seen.add(tenant.get());
+            app.actor("caller", () -> {
+                        pay(app);
+                        tenant.set("a");
+                        Thread.Builder isolated = Thread.ofVirtual().inheritInheritableThreadLocals(false);
+                        Thread.ofVirtual().start(read).join();
+                        isolated.start(read).join();
+                        Executors.newThreadPerTaskExecutor(isolated.factory())
+                                .submit(read)
+                                .get();
+                    })
+                    .run();
+            assertThat(seen).containsExactly("a", null, null);
+        });
+    }
+
+    @Test
     void aDeadlockShowsWhereEachThreadWaits() {
         Program program = app -> {
             Object monitor = new Object();

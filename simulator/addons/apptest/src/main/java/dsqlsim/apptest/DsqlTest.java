@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A JUnit 5 test that takes a {@link SimulatedApp} and is run without faults, then with each single fault, then with
+ * A JUnit Jupiter test that takes a {@link SimulatedApp} and is run without faults, then with each single fault, then with
  * combinations. A failure is shrunk to a simpler plan.
  * {@code @BeforeEach} runs once for all plans, so create the application inside the test method.
  */

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The entry points of rewritten JDK classes. They run on every thread of the JVM, and change nothing for a thread that is no actor. */
 final class JdkHooks {
+    /** The JDK's own constant of this name in {@link Thread} is not public. */
+    private static final int NO_INHERIT_THREAD_LOCALS = 1 << 2;
+
     private JdkHooks() {}
 
     // ---- waits
@@ -99,8 +102,12 @@ final class JdkHooks {
     }
 
     /** Returns a platform thread that stands in for a virtual thread, or null outside a run. */
-    static @Nullable Thread virtualThread(@Nullable String name, Runnable task) {
-        return CallerKind.waitingActor() == null ? null : new Thread(task, name == null ? "virtual" : name);
+    static @Nullable Thread virtualThread(@Nullable String name, int characteristics, Runnable task) {
+        if (CallerKind.waitingActor() == null) {
+            return null;
+        }
+        boolean inherits = (characteristics & NO_INHERIT_THREAD_LOCALS) == 0;
+        return new Thread(null, task, name == null ? "virtual" : name, 0, inherits);
     }
 
     // ---- executors

@@ -145,7 +145,9 @@ final class JdkRewriter extends MethodVisitor {
     /** The parameters are the scheduler, the name, the characteristics and the task. */
     private void returnPlatformThread() {
         Label virtual = new Label();
-        hook("virtualThread", 1, 3);
+        mv.visitVarInsn(Opcodes.ALOAD, 1);
+        mv.visitVarInsn(Opcodes.ILOAD, 2);
+        hook("virtualThread", 3);
         mv.visitInsn(Opcodes.DUP);
         mv.visitJumpInsn(Opcodes.IFNULL, virtual);
         mv.visitInsn(Opcodes.ARETURN);
