@@ -8,7 +8,7 @@ COPY . .
 RUN mvn -B -ntp -Parchive -Dquick -Dmaven.test.skip package
 RUN mkdir /opt/dsqlsim && tar -xzf simulator/release/target/dsqlsim-*-linux-*.tar.gz -C /opt/dsqlsim --strip-components 1
 
-FROM debian:bookworm-slim
+FROM debian:13-slim
 COPY --from=build /opt/dsqlsim /opt/dsqlsim
 RUN useradd --create-home --uid 1000 dsqlsim && install -d -o dsqlsim /data && ln -s /opt/dsqlsim/dsqlsim /usr/local/bin/dsqlsim
 # The class cache shortens every start.

@@ -12,7 +12,7 @@ jobs:
     timeout-minutes: 90
     # .ci/run installs its tools from Debian's packages, as root. Tests of child processes need an init process.
     container:
-      image: debian:12
+      image: debian:13
       options: --init --shm-size=2g
     env:
       LANG: C.UTF-8
@@ -27,7 +27,7 @@ jobs:
         with: {fetch-depth: 0, persist-credentials: false}
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with: {node-version: 26}
       - name: Install Maven
         run: |

@@ -2,6 +2,7 @@ package dsqlsim.cli;
 
 import static com.google.common.collect.MoreCollectors.onlyElement;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -28,14 +29,38 @@ class LauncherTest {
     @CsvSource({"1.8.0_452, 70, Java 25 or newer", "17.0.15, 70, has 17.0.15", "25.0.3, 0, started", "26, 0, started"})
     void onlyAJavaThatIsNewEnoughStarts(String version, int status, String output, @TempDir Path folder)
             throws Exception {
-        Path java = Files.createDirectories(folder.resolve("jdk/bin")).resolve("java");
-        Files.writeString(java, "#!/bin/sh\necho started\n");
-        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
-        Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"" + version + "\"\n");
         Files.createFile(folder.resolve("dsqlsim.jar"));
-        Path launcher = Files.copy(Path.of("../dsqlsim"), folder.resolve("dsqlsim"));
+        // A version manager's shim has no file 'release'.
+        writeTool(
+                folder, "java", "[ $1 = -version ] && echo 'openjdk version \"" + version + "\"' >&2 || echo started");
+        assertLaunch(folder, status, output);
+
+        writeTool(folder, "java", "echo started");
+        Files.writeString(folder.resolve("tools/release"), "JAVA_VERSION=\"" + version + "\"\n");
+        assertLaunch(folder, status, output);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.8.7, 70, mvn is 3.8.7", "3.9.15, 70, Maven 3.10 or newer", "3.10.3, 0, started", "4.0.0, 0, started"
+    })
+    void onlyAMavenThatIsNewEnoughBuilds(String version, int status, String output, @TempDir Path folder)
+            throws Exception {
+        writeTool(folder, "java", "echo started");
+        writeTool(folder, "mvn", "echo 'Apache Maven " + version + " (0123abcd)'");
+        assertLaunch(folder, status, output);
+    }
+
+    private static void writeTool(Path folder, String name, String script) throws IOException {
+        Path tool = Files.createDirectories(folder.resolve("tools/bin")).resolve(name);
+        Files.writeString(tool, "#!/bin/sh\n" + script + "\n");
+        Files.setPosixFilePermissions(tool, PosixFilePermissions.fromString("rwx------"));
+    }
+
+    private static void assertLaunch(Path folder, int status, String output) throws Exception {
+        Path launcher = Files.copy(Path.of("../dsqlsim"), folder.resolve("dsqlsim"), REPLACE_EXISTING);
         ProcessBuilder builder = new ProcessBuilder("bash", launcher.toString(), "--version").redirectErrorStream(true);
-        builder.environment().put("JAVA_HOME", folder.resolve("jdk").toString());
+        builder.environment().put("JAVA_HOME", folder.resolve("tools").toString());
+        builder.environment().put("PATH", folder.resolve("tools/bin") + ":" + System.getenv("PATH"));
         builder.environment().put("DSQLSIM_PREPARE", "1");
 
         Process process = builder.start();
