@@ -1,10 +1,6 @@
 package dsqlsim.serve;
 
-import dsqlsim.scenario.parse.Library;
-import dsqlsim.text.Keywords;
 import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
@@ -21,27 +17,9 @@ final class ServeArguments {
                 .setErr(err)
                 .setExpandAtFiles(false)
                 .parseArgs(arguments.subList(0, end).toArray(String[]::new));
-        List<String> rest = arguments.subList(Math.min(end + 1, arguments.size()), arguments.size());
-        if (flags.scenario == null && rest.size() == 1 && isScenario(rest.get(0))) {
-            flags.scenario = rest.get(0);
-        } else {
-            flags.command = List.copyOf(rest);
-        }
+        flags.command = List.copyOf(arguments.subList(Math.min(end + 1, arguments.size()), arguments.size()));
         if (!flags.command.isEmpty() && !parsed.hasMatchedOption("--port")) {
             flags.port = 0;
         }
-    }
-
-    /** In version 0.1.0, {@code --} only ended the options. A single word after it can therefore still be the scenario. */
-    private static boolean isScenario(String word) {
-        if (word.matches("(?is).*\\.(ya?ml|json)")
-                || Keywords.match(word, Library.NAMES).isPresent()) {
-            return true;
-        }
-        Path file = Path.of(word);
-        return ClientCommand.lookUp(word) != 0
-                && Files.exists(file)
-                && !Files.isDirectory(file)
-                && !word.matches("(?s).*\\.(sh|bash|[cm]?js|ts|py|rb)");
     }
 }

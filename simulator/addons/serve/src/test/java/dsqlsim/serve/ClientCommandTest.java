@@ -40,15 +40,13 @@ class ClientCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            -- scenario.yaml               | scenario.yaml | ''            | 5432
-            -- region-loss                 | region-loss   | ''            | 5432
-            -- pom.xml                     | pom.xml       | ''            | 5432
+            -- region-loss                 |               | region-loss   | 0
             a.yaml --                      | a.yaml        | ''            | 5432
             -- true                        |               | true          | 0
             --port 7 a.yaml -- npm -- --x  | a.yaml        | npm -- --x    | 7
             -- cat a.yaml --help           |               | cat a.yaml --help | 0
             """)
-    void theWordsAfterTwoDashesAreACommandOrOneScenario(String arguments, String scenario, String command, int port) {
+    void theWordsAfterTwoDashesAreACommand(String arguments, String scenario, String command, int port) {
         ServeFlags flags = new ServeArguments(Splitter.on(' ').splitToList(arguments), silent, silent).flags;
         assertThat(flags.scenario).isEqualTo(scenario);
         assertThat(String.join(" ", flags.command)).isEqualTo(command);
