@@ -34,14 +34,12 @@ record MeasuredCommand(Path jar, List<String> jvmOptions, List<String> arguments
      * @param wallSeconds the time from the start of the process to its end
      * @param peakMegabytes the highest resident memory, or NaN on a system other than Linux
      * @param firstTableSeconds wall time until the first row of a comparison table, or NaN if there was none
-     * @param stageCpuSeconds CPU time until each stage that an assessment saved before its last one
      */
     record CommandCost(
             double cpuSeconds,
             double wallSeconds,
             double peakMegabytes,
-            double firstTableSeconds,
-            List<Double> stageCpuSeconds) {}
+            double firstTableSeconds) {}
 
     /** Runs the command in a directory. {@code prefix} precedes {@code java}, for example to pin it to a core. */
     CommandCost run(Path directory, List<String> prefix) throws IOException, InterruptedException {
@@ -56,24 +54,17 @@ record MeasuredCommand(Path jar, List<String> jvmOptions, List<String> arguments
                 .start();
         StringBuilder output = new StringBuilder();
         double firstTable = Double.NaN;
-        List<Double> stages = new ArrayList<>();
         try (var lines = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (Double.isNaN(firstTable) && TABLE_ROW.matcher(line).matches()) {
                     firstTable = (System.nanoTime() - started) / 1e9;
-                }
-                if (line.startsWith("saved the ")) {
-                    stages.add(process.info()
-                            .totalCpuDuration()
-                            .map(each -> each.toMillis() / 1e3)
-                            .orElse(Double.NaN));
                 }
                 output.append(line).append('\n');
             }
         }
         MeasuredProcess measured = MeasuredProcess.read(process.waitFor(), output.toString(), arguments);
         double wall = (System.nanoTime() - started) / 1e9;
-        return new CommandCost(measured.seconds(), wall, measured.amount(), firstTable, stages);
+        return new CommandCost(measured.seconds(), wall, measured.amount(), firstTable);
     }
 
     /** The jar comes first, so that it supplies every class and resource of the simulator. */

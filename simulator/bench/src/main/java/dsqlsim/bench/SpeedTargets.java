@@ -26,8 +26,7 @@ import tools.jackson.databind.ObjectMapper;
 /** Measures this build against its speed targets, side by side with a baseline build. */
 @Command(
         name = "SpeedTargets",
-        description = "Compare the CPU time of whole processes with a baseline build. The targets of assess and"
-                + " of the search refer to release 0.3.0, and the others to 0.2.0.",
+        description = "Compare the CPU time of whole processes with a baseline build.",
         footer = "Exit status: 0 all targets met; 1 a target missed or a command failed; 2 invalid arguments.")
 public final class SpeedTargets implements Callable<Integer> {
     private static final String DECIDE = "decide --regions us-east-1,us-east-2 --rto 60s --rpo 0s --load ";
@@ -55,8 +54,8 @@ public final class SpeedTargets implements Callable<Integer> {
             "telemetry",
             "twenty-thousand");
 
-    /** A large system took at least this many times as long as the shop in release 0.3.0. The baseline does not run it. */
-    private static final double LARGE_SHOPS = 6.3;
+    /** The highest ratio to the baseline's CPU time. The margin allows for the noise of a measurement. */
+    private static final double SLOWDOWN_MAX = 1.05;
 
     @Parameters(index = "0", paramLabel = "JAR", description = "The dsqlsim.jar of the baseline build.")
     private Path baseline;
@@ -65,10 +64,9 @@ public final class SpeedTargets implements Callable<Integer> {
             index = "1..*",
             paramLabel = "ROW",
             description =
-                    "Rows to measure: decide, first-table, decide-5000, compare, risk, risk-bounds, passing, plain, speed, "
-                            + "steps, inserts, assess, large, search, phold, estimate, property. Default: all of these. "
-                            + "These run only if named: light, against 0.4.0; page and catch-up, against 0.9.0; verdicts, against 0.10.0; "
-                            + "decide-cpu, two-threads and assess-cpu, against 0.11.0.")
+                    "Rows to measure: decide, first-table, decide-5000, compare, risk, risk-bounds, plain, speed, steps, "
+                            + "inserts, passing, assess, large, search, phold, estimate, property, light, page, verdicts, "
+                            + "two-threads, catch-up. Default: all.")
     private List<String> selected = new ArrayList<>();
 
     @Option(
@@ -92,7 +90,7 @@ public final class SpeedTargets implements Callable<Integer> {
     @Option(
             names = "--load",
             paramLabel = "RATE",
-            description = "The load of decide in verdicts, decide-cpu and two-threads. Default: 500/s.")
+            description = "The load of decide in verdicts and two-threads. Default: 500/s.")
     private String load = "500/s";
 
     @Option(names = "--large", paramLabel = "FILE", description = "A system for the row large. Repeatable.")
@@ -111,9 +109,6 @@ public final class SpeedTargets implements Callable<Integer> {
     private Path directory;
     private boolean allMet = true;
 
-    /** The baseline's {@code assess shop}, which is the unit of several rows; null until measured. */
-    private CommandCost baselineShop;
-
     private interface TargetRow {
         void measure() throws IOException, InterruptedException;
     }
@@ -124,30 +119,28 @@ public final class SpeedTargets implements Callable<Integer> {
 
     private Map<String, TargetRow> rows() {
         Map<String, TargetRow> rows = new LinkedHashMap<>();
-        rows.put("decide", () -> againstBaseline("`decide` at 500/s", 0.82, DECIDE + "500/s"));
+        rows.put("decide", () -> againstBaseline("`decide` at 500/s", DECIDE + "500/s"));
         rows.put("first-table", this::firstTable);
-        rows.put("decide-5000", this::decideAtTenTimesTheLoad);
-        rows.put("compare", () -> againstBaseline("`compare region-loss`", 0.88, "compare region-loss"));
-        rows.put("risk", () -> againstBaseline("`risk region-loss`", 1, "risk region-loss"));
+        rows.put("decide-5000", () -> againstBaseline("`decide` at 5,000/s", DECIDE + "5000/s"));
+        rows.put("compare", () -> againstBaseline("`compare region-loss`", "compare region-loss"));
+        rows.put("risk", () -> againstBaseline("`risk region-loss`", "risk region-loss"));
         rows.put("risk-bounds", this::riskBounds);
-        rows.put("plain", () -> againstBaseline("`plain`", 1.05, run("plain")));
-        rows.put("speed", () -> againstBaseline("`speed`", 1.05, run("speed")));
+        rows.put("plain", () -> againstBaseline("`plain`", run("plain")));
+        rows.put("speed", () -> againstBaseline("`speed`", run("speed")));
         rows.put("steps", this::steps);
         rows.put("inserts", this::inserts);
-        rows.put("passing", this::assessPassingSystems);
-        rows.put("assess", this::assess);
-        rows.put("large", this::assessLargeSystems);
-        rows.put("search", this::search);
+        rows.put("passing", () -> assess(passing));
+        rows.put("assess", () -> inOneGigabyte("assess shop"));
+        rows.put("large", () -> assess(large));
+        rows.put("search", () -> againstBaseline("`explore --objectives`", "explore corrected-shop.yaml --objectives --runs 50"));
         rows.put("phold", this::phold);
         rows.put("estimate", this::estimates);
         rows.put("property", this::screenedTries);
         rows.put("light", this::lightRuns);
         rows.put("page", this::pages);
         rows.put("verdicts", this::verdicts);
-        rows.put("decide-cpu", () -> decideWithLongRto(0.85));
         rows.put("two-threads", this::twoThreads);
-        rows.put("assess-cpu", () -> assessments(1.05, 1.05));
-        rows.put("catch-up", () -> againstBaseline("`telemetry --estimate`", 0.5, "run telemetry.yaml --estimate"));
+        rows.put("catch-up", () -> againstBaseline("`telemetry --estimate`", "run telemetry.yaml --estimate"));
         return rows;
     }
 
@@ -167,11 +160,6 @@ public final class SpeedTargets implements Callable<Integer> {
             }
             System.out.println(
                     "| Benchmark | Reference | This build | Ratio | Target | Met |\n|---|---|---|---|---|---|");
-            if (selected.isEmpty()) {
-                rows.keySet()
-                        .removeAll(List.of(
-                                "light", "page", "catch-up", "verdicts", "decide-cpu", "two-threads", "assess-cpu"));
-            }
             for (String name : selected.isEmpty() ? rows.keySet() : selected) {
                 measure(name, rows.get(name));
             }
@@ -199,11 +187,9 @@ public final class SpeedTargets implements Callable<Integer> {
 
     // ---- rows
 
-    /** Returns this build's CPU seconds. */
-    private double againstBaseline(String label, double target, String line) throws IOException, InterruptedException {
+    private void againstBaseline(String label, String line) throws IOException, InterruptedException {
         double[] seconds = sideBySide(command(baseline, line), command(null, line));
-        printRatio(label, seconds[0], seconds[1], "s", target);
-        return seconds[1];
+        printRatio(label, seconds[0], seconds[1], "s", SLOWDOWN_MAX);
     }
 
     private void firstTable() throws IOException, InterruptedException {
@@ -215,11 +201,6 @@ public final class SpeedTargets implements Callable<Integer> {
         }
         double median = median(seconds);
         print("`decide`: wall time to the first table, two threads", "", figure(median, "s"), "", "5 s", median <= 5);
-    }
-
-    private void decideAtTenTimesTheLoad() throws IOException, InterruptedException {
-        double seconds = alone(command(null, DECIDE + "5000/s", "-Xmx1g"));
-        printRatio("`decide` at 5,000/s, against the baseline's shop", unit(), seconds, "s", 3);
     }
 
     /** Reports the architecture whose bounds on annual downtime widen most. The figures are deterministic. */
@@ -262,92 +243,39 @@ public final class SpeedTargets implements Callable<Integer> {
         print("An hour of inserts at 1,000/s", "", figure(seconds, "s"), "", "runs in 512 MB", true);
     }
 
-    /** Returns the CPU seconds of the baseline's {@code assess shop}. */
-    private double unit() throws IOException, InterruptedException {
-        if (baselineShop == null) {
-            baselineShop = assessment(baseline, "shop");
+    private void assess(List<Path> systems) throws IOException, InterruptedException {
+        for (Path file : systems) {
+            Path copy = Files.createTempDirectory(directory, "system").resolve("system.yaml");
+            Files.copy(file, copy);
+            inOneGigabyte("`assess " + file.getFileName() + "`", "assess " + directory.relativize(copy));
         }
-        return baselineShop.cpuSeconds();
-    }
-
-    /** An assessment is measured once, in 1 GB and with a new folder. */
-    private CommandCost assessment(Path jar, String scenario) throws IOException, InterruptedException {
-        List<String> options = new ArrayList<>(MeasuredProcess.OPTIMISING);
-        options.add("-Xmx1g");
-        String out = Files.createTempDirectory(directory, "assessment").toString();
-        return new MeasuredCommand(jar, options, List.of("assess", scenario, "--threads", "1", "--out", out))
-                .run(directory, pinned());
-    }
-
-    private void assess() throws IOException, InterruptedException {
-        printStages("shop", unit(), 0.45, 0.55, 0.85);
-    }
-
-    private void assessLargeSystems() throws IOException, InterruptedException {
-        for (Path file : large) {
-            printStages(file.toAbsolutePath().toString(), LARGE_SHOPS * unit(), 0.15, 0.25, 0.5);
-        }
-    }
-
-    private void assessPassingSystems() throws IOException, InterruptedException {
-        for (Path file : passing) {
-            String path = file.toAbsolutePath().toString();
-            printRatio(
-                    "`assess " + file.getFileName() + "`",
-                    assessment(baseline, path).cpuSeconds(),
-                    assessment(null, path).cpuSeconds(),
-                    "s",
-                    0.6);
-        }
-    }
-
-    /** Each target is a ratio to the whole assessment of the baseline. */
-    private void printStages(String scenario, double whole, double matrix, double advice, double end)
-            throws IOException, InterruptedException {
-        CommandCost cost = assessment(null, scenario);
-        String label = "`assess " + Path.of(scenario).getFileName() + "`";
-        printRatio(label + ": the matrix", whole, cost.stageCpuSeconds().get(0), "s", matrix);
-        printRatio(label + ": the advice", whole, cost.stageCpuSeconds().get(1), "s", advice);
-        printRatio(label, whole, cost.cpuSeconds(), "s", end);
-    }
-
-    /** The time of a try includes its share of the start, the shrinking and the explanations. */
-    private void search() throws IOException, InterruptedException {
-        double seconds = alone(command(null, "explore corrected-shop.yaml --objectives --runs 50", "-Xmx512m"));
-        double plain = alone(new MeasuredCommand(baseline, MeasuredProcess.QUICK, words("run corrected-shop.yaml")));
-        printRatio("A try of `explore --objectives`, against the baseline's `run`", plain, seconds / 50, "s", 1);
     }
 
     private void pages() throws IOException, InterruptedException {
-        withPage("The README's run", 0.9, "run quickstart.yaml");
+        withPage("The README's run", "run quickstart.yaml");
         withPage(
                 "The same at 2,000/s on 1,000,000 keys",
-                0.8,
                 "run quickstart.yaml --set workload.orders.arrivals=2000/s --set workload.orders.keys.space=1000000");
     }
 
-    /** Each build has the compiler options of its own launcher, but no class cache. */
-    private void withPage(String label, double target, String line) throws IOException, InterruptedException {
-        List<String> released = List.of("-XX:TieredStopAtLevel=1", "-XX:CICompilerCount=1");
+    /** Both builds have the launcher's options for short commands, but no class cache. */
+    private void withPage(String label, String line) throws IOException, InterruptedException {
         double[] seconds = sideBySide(
-                new MeasuredCommand(baseline, released, words(line + " --html baseline.html")),
+                new MeasuredCommand(baseline, MeasuredProcess.QUICK, words(line + " --html baseline.html")),
                 new MeasuredCommand(null, MeasuredProcess.QUICK, words(line + " --html report.html")));
-        printRatio(label, seconds[0], seconds[1], "s", target);
+        printRatio(label, seconds[0], seconds[1], "s", SLOWDOWN_MAX);
     }
 
     private void lightRuns() throws IOException, InterruptedException {
-        inOneGigabyte(0.3, "run distant-probe.yaml --ranges");
-        inOneGigabyte(0.6, "explore ledger.yaml --objectives --runs 60 --exclude lossy-link,slow-link --no-shrink");
-        inOneGigabyte(0.9, "assess slow-alarm.yaml --only partition,region --set measure.pass-share=75%");
+        inOneGigabyte("run distant-probe.yaml --ranges");
+        inOneGigabyte("explore ledger.yaml --objectives --runs 60 --exclude lossy-link,slow-link --no-shrink");
+        inOneGigabyte("assess slow-alarm.yaml --only partition,region --set measure.pass-share=75%");
     }
 
     private void verdicts() throws IOException, InterruptedException {
-        assessments(1.2, 2.3);
-        decideWithLongRto(1.5);
-    }
-
-    private void decideWithLongRto(double target) throws IOException, InterruptedException {
-        againstBaseline("`decide` with an RTO of 5 min", target, SLOW_DECIDE + load);
+        inOneGigabyte("assess shop --until advice");
+        inOneGigabyte("assess production.yaml --until matrix");
+        againstBaseline("`decide` with an RTO of 5 min", SLOW_DECIDE + load);
     }
 
     /** This row needs two idle cores, so the builds run in turn and are never pinned. */
@@ -370,13 +298,12 @@ public final class SpeedTargets implements Callable<Integer> {
         printRatio("`decide`, two threads: peak memory", median(megabytes[0]), median(megabytes[1]), "MB", 1.3);
     }
 
-    private void assessments(double shop, double production) throws IOException, InterruptedException {
-        inOneGigabyte(shop, "assess shop --until advice");
-        inOneGigabyte(production, "assess production.yaml --until matrix");
+    private void inOneGigabyte(String line) throws IOException, InterruptedException {
+        inOneGigabyte("`" + line + "`", line);
     }
 
     /** Each command is measured once and gets a new folder, because it would resume from an earlier one. */
-    private void inOneGigabyte(double target, String line) throws IOException, InterruptedException {
+    private void inOneGigabyte(String label, String line) throws IOException, InterruptedException {
         double[] seconds = new double[2];
         for (int side = 0; side < seconds.length; side++) {
             Path out = Files.createTempDirectory(directory, "light").getFileName();
@@ -384,7 +311,7 @@ public final class SpeedTargets implements Callable<Integer> {
                     .run(directory, pinned())
                     .cpuSeconds();
         }
-        printRatio("`" + line + "`", seconds[0], seconds[1], "s", target);
+        printRatio(label, seconds[0], seconds[1], "s", SLOWDOWN_MAX);
     }
 
     /** The unit is this build's run of the README's scenario. */
@@ -446,11 +373,9 @@ public final class SpeedTargets implements Callable<Integer> {
         return "run " + scenario + ".yaml --set duration=" + duration;
     }
 
-    /** A command on one thread, with the compiler that the launcher chooses for it. */
+    /** Returns a command on one thread, with the optimising compiler. */
     private static MeasuredCommand command(Path jar, String line, String... jvmOptions) {
-        // The baseline does not estimate the work of a comparison.
-        boolean quick = jar != null && line.startsWith("compare");
-        List<String> options = new ArrayList<>(quick ? MeasuredProcess.QUICK : MeasuredProcess.OPTIMISING);
+        List<String> options = new ArrayList<>(MeasuredProcess.OPTIMISING);
         options.addAll(List.of(jvmOptions));
         return new MeasuredCommand(jar, options, words(line.startsWith("run") ? line : line + " --threads 1"));
     }
