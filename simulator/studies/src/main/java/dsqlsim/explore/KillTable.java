@@ -9,8 +9,6 @@ import dsqlsim.explore.shrink.Shrinker;
 import dsqlsim.files.FileOutput;
 import dsqlsim.files.FileOutput.UnwritableOutputException;
 import dsqlsim.ledger.PlantedBug;
-import dsqlsim.run.conclude.ModelId;
-import dsqlsim.run.conclude.ProgramVersion;
 import dsqlsim.scenario.InvalidScenario;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +21,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -42,9 +42,10 @@ public final class KillTable {
             """;
 
     private static final String HEADER = """
-            | bug | detected by | found with | median runs | smallest scenario | version (model) |
-            |---|---|---|---|---|---|
+            | bug | detected by | found with | median runs | smallest scenario |
+            |---|---|---|---|---|
             """;
+    private static final Pattern ANY_HEADER = Pattern.compile("(?m)^\\| bug \\| detected by \\|.*\n\\|---.*\n");
 
     private final Path file;
     private final Path scenarios;
@@ -83,19 +84,20 @@ public final class KillTable {
     /** A file, divided at the rows of its table. */
     private record TablePage(String before, String table, String after) {}
 
-    /** A new file, or one with the columns of an earlier release, gets the introduction. */
+    /** Reads the file. One without a table gets the introduction. */
     private TablePage read() throws IOException {
         String text = Files.exists(file) ? Files.readString(file).replace("\r\n", "\n") : "";
-        if (!text.contains(HEADER)) {
+        Matcher header = ANY_HEADER.matcher(text);
+        if (!header.find()) {
             return new TablePage(INTRODUCTION.formatted(firstSeed, seeds, runs) + HEADER, text, "");
         }
-        int start = text.indexOf(HEADER) + HEADER.length();
+        int start = header.end();
         int end = start;
         while (text.startsWith("| `", end)) {
             int lineEnd = text.indexOf('\n', end);
             end = lineEnd < 0 ? text.length() : lineEnd + 1;
         }
-        return new TablePage(text.substring(0, start), text.substring(start, end), text.substring(end));
+        return new TablePage(text.substring(0, header.start()) + HEADER, text.substring(start, end), text.substring(end));
     }
 
     private static Map<String, String> rows(String table) {
@@ -139,15 +141,13 @@ public final class KillTable {
         }
         return String.format(
                 Locale.ROOT,
-                "| `%s` | %s | %d of %d seeds | %s | %s | %s (%s) |",
+                "| `%s` | %s | %d of %d seeds | %s | %s |",
                 bug.label(),
                 smallest == null ? "not found" : smallest.caughtBy(),
                 findings.size(),
                 seeds,
                 median(needed),
-                smallest == null ? "-" : smallest.size(),
-                ProgramVersion.NUMBER,
-                ModelId.current());
+                smallest == null ? "-" : smallest.size());
     }
 
     private String median(int[] needed) {

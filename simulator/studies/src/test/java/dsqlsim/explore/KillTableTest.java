@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.files.OutputFormat;
 import dsqlsim.ledger.PlantedBug;
-import dsqlsim.run.conclude.ModelId;
-import dsqlsim.run.conclude.ProgramVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +18,7 @@ class KillTableTest {
     private static final Path PAGE = Path.of("../../docs/contributors/testing.md");
 
     @Test
-    void aNewRowNamesItsModelAndOlderRowsAreKept(@TempDir Path folder) throws Exception {
+    void aMissingRowIsAddedAndOlderRowsAreKept(@TempDir Path folder) throws Exception {
         List<String> older = Stream.of(PlantedBug.values())
                 .filter(bug -> bug != PlantedBug.NONE && bug != PlantedBug.ACK_BEFORE_QUORUM)
                 .map(bug -> "| `" + bug.label() + "` | not found | 0 of 1 seeds | more than 1 | - |")
@@ -31,7 +29,7 @@ class KillTableTest {
 
         assertThat(Files.readAllLines(file))
                 .containsAll(older)
-                .filteredOn(line -> line.endsWith(" | " + ProgramVersion.NUMBER + " (" + ModelId.current() + ") |"))
+                .filteredOn(line -> line.startsWith("| `") && !older.contains(line))
                 .singleElement()
                 .asString()
                 .startsWith("| `ack-before-quorum` |");
@@ -51,7 +49,8 @@ class KillTableTest {
     void aDeletedRowOfTheManualReturnsAndTheOtherTextStays(@TempDir Path folder) throws Exception {
         String row = "(?m)^\\| `ack-before-quorum` .*\n";
         String page = Files.readString(PAGE);
-        Path file = Files.writeString(folder.resolve("page.md"), page.replaceFirst(row, ""));
+        String storedPage = page.replaceFirst(row, "").replace("scenario |\n|---|", "scenario | version (model) |\n|---|---|");
+        Path file = Files.writeString(folder.resolve("page.md"), storedPage);
         assertThat(OutputFormat.KILL_TABLE.matches(file)).isTrue();
 
         new KillTable(file, null, 41, 1, 1, 1).write(bug -> {});
