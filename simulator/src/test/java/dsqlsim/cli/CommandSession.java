@@ -62,7 +62,7 @@ final class CommandSession implements AutoCloseable {
             Files.writeString(FOLDER.resolve("scenarios/" + each + ".yaml"), Library.bundled(each));
         }
         Path samples = Files.createDirectories(FOLDER.resolve("docs/import-sample"));
-        for (String each : List.of("schema.sql", "postgresql.csv.gz", "plan.json")) {
+        for (String each : List.of("schema.sql", "postgresql.csv.gz", "plan.json", "stack.yaml")) {
             Files.copy(Path.of("../docs/import-sample", each), samples.resolve(each));
         }
         Path designs = Files.createDirectories(FOLDER.resolve("docs/review"));

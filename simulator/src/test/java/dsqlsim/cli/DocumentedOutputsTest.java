@@ -53,6 +53,7 @@ class DocumentedOutputsTest {
     private static boolean isQuick(DocumentedCommand command) {
         boolean few = command.name().equals("risk") && command.has("--runs");
         return few
+                || command.arguments().contains("cloudformation")
                 || command.name().equals("run")
                         && !command.has("--without")
                         && command.valuesOf("--set").stream().noneMatch(each -> each.startsWith("repeat="));

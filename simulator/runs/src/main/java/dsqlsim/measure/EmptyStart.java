@@ -6,7 +6,10 @@ import dsqlsim.measure.outage.WorkloadProgress;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Plan;
 
-/** Corrects the throughput of a workload for the start of a run, when no transaction is in flight and so none can end. */
+/**
+ * Corrects the throughput of a workload for the start of a run, when no transaction is in flight and so none can end. The first phase
+ * instead counts the requests that are in flight at its end, unless they are stalled.
+ */
 final class EmptyStart {
     private long offered;
     private double workNanos;

@@ -1,6 +1,7 @@
 package dsqlsim.serve;
 
 import static dsqlsim.serve.ServeProcess.client;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,8 +19,10 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -207,16 +210,36 @@ class RealClientsTest {
 
     @Test
     void theManualsApplicationPaysTwiceUntilItIsFixed() throws Exception {
-        Map<String, String> environment = nodePackage("pg");
+        Map<String, String> environment = new TreeMap<>(nodePackage("pg"));
+        environment.put("DSQLSIM_URLS", String.join(",", server.urls));
         String line = "const id = randomUUID();";
         String loop = "for (let attempt";
         String broken = manual("js");
         String fixed = broken.replace(line, "").replace(loop, line + loop);
         for (String program : List.of(broken, fixed)) {
             Path file = Files.writeString(folder.resolve("pay.js"), program);
-            assertThat(client(environment, "node", file.toString(), server.urls.get(0), server.urls.get(1)))
+            assertThat(client(environment, "node", file.toString()))
                     .endsWith(program.equals(broken) ? "payments: 2\n" : "payments: 1\n");
         }
+    }
+
+    @Test
+    void theManualShowsTheReportOfTheDoublePayment(@TempDir Path work) throws Exception {
+        Map<String, String> environment = nodePackage("pg");
+        ExternalTool.NODE.require(ExternalTool.find("node").isPresent());
+        Files.writeString(work.resolve("schema.sql"), manual("sql"));
+        Files.writeString(work.resolve("pay.js"), manual("js"));
+        List<String> command = new ArrayList<>(ServeProcess.launcher());
+        command.addAll(List.of(manual("sh").strip().split("dsqlsim serve ", -1)[1].split(" ", -1)));
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(work.toFile()).redirectErrorStream(true);
+        builder.environment().putAll(environment);
+
+        Process serve = builder.start();
+        String output = new String(serve.getInputStream().readAllBytes(), UTF_8);
+
+        assertThat(serve.waitFor()).as(output).isZero();
+        assertThat(output).contains("payments: 2\n", manual("text"));
     }
 
     @Test

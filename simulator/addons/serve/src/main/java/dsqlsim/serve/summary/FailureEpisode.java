@@ -16,6 +16,16 @@ import java.util.stream.LongStream;
 /**
  * The failures of one client at one endpoint after a fault, and the evidence that the client moved. The endpoint's load must reappear at
  * the other endpoints, as busy connections or as a rate of commits. All lists are in the order of sending.
+ *
+ * <p>The client counts as served from the first of these times:
+ *
+ * <ul>
+ *   <li>The other endpoints have gained a busy connection for each lost one, or most of the lost commits per second.
+ *   <li>The client has stopped trying the endpoint, and commits elsewhere at about its former rate.
+ *   <li>The endpoint serves again.
+ * </ul>
+ *
+ * <p>A client that was idle before the fault has no load to move. Its failures are excused only if each causes a login elsewhere.
  */
 final class FailureEpisode {
     private static final long NEVER = Long.MAX_VALUE;
