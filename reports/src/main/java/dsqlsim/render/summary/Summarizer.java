@@ -54,6 +54,7 @@ import dsqlsim.words.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Computes the {@link Summary} of a result. A fact belongs in it only if it can change the reader's decision. */
@@ -74,7 +75,12 @@ public final class Summarizer {
 
     /** Returns the account of a result's first run. */
     public static RunAccount accountOf(RunResult result) {
-        return new Summarizer(FigureOverRuns.first(result)).account();
+        return accountOf(result, DecidingWait::value);
+    }
+
+    /** Does the same for a run of a scale model. {@code realValue} gives the value that a wait's setting has in the real system. */
+    public static RunAccount accountOf(RunResult result, Function<DecidingWait, String> realValue) {
+        return new Summarizer(FigureOverRuns.first(result)).account(realValue);
     }
 
     /** Summarizes a result of any release. */
@@ -116,7 +122,7 @@ public final class Summarizer {
                         .toList());
     }
 
-    RunAccount account() {
+    private RunAccount account(Function<DecidingWait, String> realValue) {
         StudySummary run = StudySummary.of(
                 result.run().seed(),
                 result.faults(),
@@ -146,15 +152,15 @@ public final class Summarizer {
                 run.downtime(),
                 run.close(),
                 outage.map(each -> (hasSeveralFaults() ? causes(each) + ": " : "")
-                                + OutageCause.of(result, each.time()).clause())
+                                + OutageCause.of(result, each.time(), realValue).clause())
                         .orElse(null),
                 outage.flatMap(each -> PhaseFigures.brief(each.fault(), each.time()))
                         .orElse(null),
                 wait.map(DecidingWait::setting).orElse(null),
-                wait.map(DecidingWait::value).orElse(null),
+                wait.map(realValue).orElse(null),
                 wait.filter(each -> AssumedWaits.isAssumed(result, each.setting()))
                         .isPresent(),
-                misses());
+                misses(realValue));
         List<String> assumed = assumed(EventTimeline.of(result), DecidingTimers.none(result));
         AssumedParameters.range(result).ifPresent(assumed::add);
         return new RunAccount(
@@ -169,14 +175,14 @@ public final class Summarizer {
                 List.of());
     }
 
-    private List<String> misses() {
+    private List<String> misses(Function<DecidingWait, String> realValue) {
         List<String> sentences = new ArrayList<>();
         for (FaultResult fault : result.faults()) {
             String of = hasSeveralFaults() ? " of " + fault.id() + ": " : ": ";
             WorstOutage.of(result, List.of(fault))
                     .filter(each -> WorstOutage.missesRto(fault) && each.cause().isPresent())
                     .ifPresent(each -> sentences.add(
-                            "RTO" + of + OutageCause.of(result, each.time()).clause() + "."));
+                            "RTO" + of + OutageCause.of(result, each.time(), realValue).clause() + "."));
             if (fault.objective() != null && fault.objective().rpoVerdict() == Verdict.MISSED) {
                 RpoExposure exposure = fault.findings().exposure();
                 sentences.add("RPO" + of

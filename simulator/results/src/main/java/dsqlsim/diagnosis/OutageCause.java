@@ -14,8 +14,10 @@ import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.words.PhaseClause;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The condition that blocked the requests of an outage. Every report takes its cause and its words from here. A cause states what the run
@@ -38,16 +40,28 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
 
     /** Reads the cause of a recovery time from its evidence. It names a setting only if a replay has confirmed that setting. */
     public static OutageCause of(RunResult result, RecoveryTime time) {
+        return of(result, time, DecidingWait::value);
+    }
+
+    /**
+     * Does the same for a run of a scale model. {@code realValue} gives the value that a wait's setting has in the real system. If the model
+     * has another value, the cause omits the figures that follow from it.
+     */
+    public static OutageCause of(RunResult result, RecoveryTime time, Function<DecidingWait, String> realValue) {
         DecidingWait wait = waitOf(time);
         OutageCause cause = withoutSetting(result, time);
         if (wait == null || wait.setting() == null || !cause.phase.is(wait.phase())) {
             return new OutageCause(cause.phase, cause.subject, cause.clause + PoolNotes.refusals(result, time));
         }
+        String value = realValue.apply(wait);
+        String setting = confirmedSetting(time)
+                .map(each -> " (" + each + " = " + value + ")")
+                .orElse("");
+        if (!Objects.equals(value, wait.value())) {
+            return new OutageCause(cause.phase, cause.subject, cause.clause + setting);
+        }
         String shortage = withFullPool(result, wait)
                 .map(each -> PoolNotes.shortage(each.pool(), time.downtime().clients() > 0))
-                .orElse("");
-        String setting = confirmedSetting(time)
-                .map(each -> " (" + each + " = " + wait.value() + ")")
                 .orElse("");
         return new OutageCause(
                 cause.phase, cause.subject, cause.clause + setting + shortage + PoolNotes.refusals(result, time));

@@ -80,6 +80,12 @@ public record FailureHarm(
                 CommitToll.NONE);
     }
 
+    /** Returns the harm of a stored run, of which only the downtime is known. */
+    static FailureHarm of(Extent downtime) {
+        return new FailureHarm(
+                downtime, OutageEnd.MEASURED, new ServiceReturn(downtime.seconds(), null), NONE.dataAtRisk, 0, null, CommitToll.NONE);
+    }
+
     /** Returns the harm of the faults of one run. Their lost and overwritten commits add up. */
     public static FailureHarm of(List<FaultResult> faults) {
         FailureHarm worst = faults.stream().map(FailureHarm::of).reduce(NONE, FailureHarm::max);

@@ -6,14 +6,15 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Orders runs from best to worst: by downtime, then by verdict, then by failed requests.
+ * Orders the stored accounts of runs from best to worst. {@link FailureHarm#ORDER} ranks their downtimes. The verdict and the failed
+ * requests then break a tie, because a run of a sweep can miss a limit without any fault.
  *
  * @param rto null if no fault was tested
  */
 public record RunRank(Extent rto, RunStatus status, long failed) {
 
-    private static final Comparator<RunRank> ORDER = Comparator.comparing(
-                    (RunRank each) -> each.rto == null ? Extent.of(-1, true) : each.rto, Extent.ORDER)
+    private static final Comparator<RunRank> ORDER = Comparator.comparing((RunRank each) -> each.rto != null)
+            .thenComparing(RunRank::harm, FailureHarm.ORDER)
             .thenComparingInt(each -> List.of(RunStatus.UNKNOWN, RunStatus.FAIL).indexOf(each.status))
             .thenComparingLong(RunRank::failed);
 
@@ -23,6 +24,10 @@ public record RunRank(Extent rto, RunStatus status, long failed) {
                 run.downtime(),
                 run.status(),
                 Objects.requireNonNullElse(metrics.get("gave-up"), 0.0).longValue());
+    }
+
+    private FailureHarm harm() {
+        return rto == null ? FailureHarm.NONE : FailureHarm.of(rto);
     }
 
     public boolean isWorseThan(RunRank other) {

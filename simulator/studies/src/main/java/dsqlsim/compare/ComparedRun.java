@@ -6,6 +6,7 @@ import dsqlsim.kernel.LoadScale;
 import dsqlsim.refit.InputLines;
 import dsqlsim.refit.Port;
 import dsqlsim.render.summary.Summarizer;
+import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.RunAccount;
 import dsqlsim.report.RunAccount.RunEffect;
 import dsqlsim.report.RunAccount.WorkloadEffect;
@@ -19,9 +20,7 @@ import dsqlsim.text.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 
 /** Makes the accounts of a comparison's runs. These runs can be shortened or scaled, which each account must state. */
 final class ComparedRun {
@@ -39,7 +38,7 @@ final class ComparedRun {
                         source.sha256(),
                         source.path(),
                         ScenarioInputs.of(real, source.inputs().assumptions())))
-                .build());
+                .build(), realValues(task));
         LoadScale scale = sized(task, real).settings().scale();
         boolean reduced = Double.isFinite(outcome.last().reducedFromSeconds());
         List<WorkloadEffect> workloads = new ArrayList<>();
@@ -68,7 +67,7 @@ final class ComparedRun {
                 command(task, own.seed(), nanos),
                 own.inputs(),
                 own.assumed(),
-                scale.isReal() ? own.effect() : atRealSize(own.effect(), real),
+                own.effect(),
                 workloads,
                 own.states(),
                 notes);
@@ -87,36 +86,19 @@ final class ComparedRun {
                         .filter(Port::fits)
                         .flatMap(fit -> StruckScenario.failing(fit, region))
                         .map(each -> sized(task, each)));
-        RunEffect effect = Summarizer.accountOf(tested).effect();
-        return sized(task, real).settings().scale().isReal() ? effect : atRealSize(effect, real);
+        return Summarizer.accountOf(tested, realValues(task)).effect();
     }
 
     private static Scenario sized(Task task, Scenario real) {
         return task.request().model().apply(real, task.request().fidelity());
     }
 
-    /** The cause loses the figures of a scaled pool or limit, which follow its setting. */
-    private static RunEffect atRealSize(RunEffect scaled, Scenario real) {
-        if (scaled.setting() == null) {
-            return scaled;
-        }
-        String value = InputLines.realValue(real, scaled.setting(), scaled.value());
-        UnaryOperator<String> cut = text -> value.equals(scaled.value())
-                ? text
-                : text.replaceFirst(
-                                Pattern.quote(scaled.setting()) + " = .*[^.]",
-                                Matcher.quoteReplacement(scaled.setting() + " = " + value + ")"))
-                        .replaceFirst("[.] The (load needs|pool serves) .*[^.]", "");
-        return new RunEffect(
-                scaled.status(),
-                scaled.rto(),
-                scaled.close(),
-                cut.apply(scaled.cause()),
-                scaled.phase(),
-                scaled.setting(),
-                value,
-                scaled.assumed(),
-                scaled.misses().stream().map(cut).toList());
+    /** A scale model has smaller pools and connection limits than the file. */
+    private static Function<DecidingWait, String> realValues(Task task) {
+        Scenario real = task.strike().scenario();
+        return sized(task, real).settings().scale().isReal()
+                ? DecidingWait::value
+                : wait -> InputLines.realValue(real, wait.setting(), wait.value());
     }
 
     /** Returns the real requests that a simulated one stands for; 0 if that differs between the types of the workload. */
