@@ -11,6 +11,7 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.text.Durations;
+import dsqlsim.workload.ApplicationSpec.SwitchKind;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.Document;
@@ -205,6 +206,14 @@ public final class SystemFile {
     /** Returns true if the file does not say where a workload's application runs. */
     public boolean hasUnplacedClients() {
         return scenario.workloads().stream().anyMatch(each -> each.application() == null);
+    }
+
+    /** Returns true if DNS moves the users of a hosted application to its standby. */
+    public boolean switchesByDns() {
+        return scenario.workloads().stream()
+                .filter(WorkloadSpec::hosted)
+                .map(WorkloadSpec::application)
+                .anyMatch(each -> each.standby() != null && each.switchKind() != SwitchKind.ACCELERATOR);
     }
 
     /** Returns true if the estimated load after a failover fills more than half of a pool. It needs no run. */
