@@ -65,6 +65,25 @@ class FourWaysAgreeTest implements AnswerProperty {
         assertThat(agreedVerdict(FAILBACK, "failback")).isEqualTo(Verdict.UNKNOWN);
     }
 
+    /** A single run of this system has a doubt about chance, because its few connections each cache a DNS answer. */
+    @Test
+    void aSavedPassHasNoDoubtAboutChance() {
+        String text = """
+                dsqlsim: 1
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2]}
+                workload:
+                  - name: app
+                    arrivals: 3/s
+                    transactions: {reads: 2}
+                    connections: {pool: 4}
+                    timeout: 2s
+                    routing: {by: dns, policy: weighted, weights: {us-east-1: 70, us-east-2: 30}}
+                    application: external
+                objectives: {rto: 20s}
+                """;
+        assertThat(agreedVerdict(text, "instance")).isEqualTo(Verdict.MET);
+    }
+
     /** Only the repair can end the outage of this system's one region. */
     @ParameterizedTest
     @CsvSource({

@@ -2615,6 +2615,11 @@ measure.confirm-budget:
   plausible: 1000000 to 10000000000
   inferred: about a minute of CPU time
 
+measure.study-seed:
+  note: With 'on' and 'repeat' 1, the run is one of the seeds of a study, so no doubt about chance applies to it. assess writes this into the files of runs that passed.
+  choice: off, on
+  inferred: the other seeds of the study have measured chance
+
 measure.scale-model:
   note: With 'off', assess, compare, decide and risk simulate every run at the real load. The option --full does the same.
   choice: on, off

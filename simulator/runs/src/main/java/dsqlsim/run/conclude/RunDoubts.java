@@ -1,5 +1,6 @@
 package dsqlsim.run.conclude;
 
+import dsqlsim.ledger.Settings;
 import dsqlsim.measure.ResultBuilder;
 import dsqlsim.measure.plan.MeasurePlan.ObjectiveTarget;
 import dsqlsim.metric.Measures;
@@ -9,6 +10,7 @@ import dsqlsim.report.RunRole;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.run.play.SeedSeries;
+import dsqlsim.scenario.Scenario;
 import dsqlsim.vocabulary.Doubt;
 import dsqlsim.vocabulary.WarningKind;
 import java.util.ArrayList;
@@ -41,8 +43,7 @@ record RunDoubts(FinishedRun run, ResultBuilder builder, Measures measures, RunR
             // In a study, a failure may spare the clients of an architecture.
             doubts.removeIf(each -> each.kind() == WarningKind.UNUSED_ZONE);
         }
-        SeedSeries series = run.options().series();
-        if (alone && runs() < Confirmation.ENOUGH_RUNS && (series == null || !series.ofStudy())) {
+        if (alone && runs() < Confirmation.ENOUGH_RUNS && !isSeedOfStudy()) {
             ChanceDoubts chance = new ChanceDoubts(run, builder, measures);
             doubts.replaceAll(
                     each -> each.kind() == WarningKind.RANDOM_CHOICE ? chance.untilDetection(each, faults) : each);
@@ -51,6 +52,16 @@ record RunDoubts(FinishedRun run, ResultBuilder builder, Measures measures, RunR
             doubts.removeIf(each -> each.kind().isAboutChance());
         }
         return doubts;
+    }
+
+    /** Returns true if a study measures chance with other seeds, or did so before it saved this run. */
+    private boolean isSeedOfStudy() {
+        SeedSeries series = run.options().series();
+        Settings settings = run.scenario().settings();
+        return (series != null && series.ofStudy())
+                || (run.scenario().oneRun()
+                        && settings.overridden(Scenario.STUDY_SEED)
+                        && settings.text(Scenario.STUDY_SEED).equals("on"));
     }
 
     /** Returns the number of runs that are judged together with this one. */

@@ -8,6 +8,7 @@ import dsqlsim.evidence.FailureRun;
 import dsqlsim.evidence.RunRequest;
 import dsqlsim.kernel.Simulation.EventListener;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.Verdict;
 import dsqlsim.run.Runs;
 import dsqlsim.run.play.NormalScenario;
 import dsqlsim.run.play.Options;
@@ -152,6 +153,8 @@ public record CellRun(String text, long seed, RunStyle style, RunRequest request
         YamlMap file = Document.editable(text).put("seed", seed);
         if (measured.verdict() == null) {
             file.remove("objectives"); // A failure without an effect would leave them untested.
+        } else if (measured.verdict() == Verdict.MET) {
+            file.map("settings").put(Scenario.STUDY_SEED, "on");
         }
         return file.put("duration", (long) Math.ceil(measured.duration()) + "s")
                 .putBefore("duration", "question", question)
