@@ -181,8 +181,8 @@ public final class Summarizer {
             String of = hasSeveralFaults() ? " of " + fault.id() + ": " : ": ";
             WorstOutage.of(result, List.of(fault))
                     .filter(each -> WorstOutage.missesRto(fault) && each.cause().isPresent())
-                    .ifPresent(each -> sentences.add(
-                            "RTO" + of + OutageCause.of(result, each.time(), realValue).clause() + "."));
+                    .ifPresent(each -> sentences.add("RTO" + of
+                            + OutageCause.of(result, each.time(), realValue).clause() + "."));
             if (fault.objective() != null && fault.objective().rpoVerdict() == Verdict.MISSED) {
                 RpoExposure exposure = fault.findings().exposure();
                 sentences.add("RPO" + of

@@ -83,7 +83,13 @@ public record FailureHarm(
     /** Returns the harm of a stored run, of which only the downtime is known. */
     static FailureHarm of(Extent downtime) {
         return new FailureHarm(
-                downtime, OutageEnd.MEASURED, new ServiceReturn(downtime.seconds(), null), NONE.dataAtRisk, 0, null, CommitToll.NONE);
+                downtime,
+                OutageEnd.MEASURED,
+                new ServiceReturn(downtime.seconds(), null),
+                NONE.dataAtRisk,
+                0,
+                null,
+                CommitToll.NONE);
     }
 
     /** Returns the harm of the faults of one run. Their lost and overwritten commits add up. */

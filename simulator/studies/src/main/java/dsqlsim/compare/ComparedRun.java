@@ -31,14 +31,16 @@ final class ComparedRun {
         Scenario real = task.strike().scenario();
         RunResult result = outcome.result();
         ScenarioSource source = result.scenario();
-        RunAccount own = Summarizer.accountOf(result.toBuilder()
-                .scenario(new ScenarioSource(
-                        source.name(),
-                        source.question(),
-                        source.sha256(),
-                        source.path(),
-                        ScenarioInputs.of(real, source.inputs().assumptions())))
-                .build(), realValues(task));
+        RunAccount own = Summarizer.accountOf(
+                result.toBuilder()
+                        .scenario(new ScenarioSource(
+                                source.name(),
+                                source.question(),
+                                source.sha256(),
+                                source.path(),
+                                ScenarioInputs.of(real, source.inputs().assumptions())))
+                        .build(),
+                realValues(task));
         LoadScale scale = sized(task, real).settings().scale();
         boolean reduced = Double.isFinite(outcome.last().reducedFromSeconds());
         List<WorkloadEffect> workloads = new ArrayList<>();
