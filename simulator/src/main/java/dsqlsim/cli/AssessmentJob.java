@@ -4,7 +4,9 @@ import dsqlsim.assess.AssessmentFiles;
 import dsqlsim.assess.AssessmentFolder;
 import dsqlsim.assess.AssessmentListener;
 import dsqlsim.assess.Assessor;
+import dsqlsim.assess.MissingFacts;
 import dsqlsim.assess.matrix.AssessmentRequest;
+import dsqlsim.assess.matrix.SystemFile;
 import dsqlsim.cli.AssessmentOutputs.DocumentFile;
 import dsqlsim.cli.Terminal.Progress;
 import dsqlsim.files.FileOutput.UnwritableOutputException;
@@ -146,17 +148,27 @@ final class AssessmentJob {
         return LongRun.handOn(given.spec, seconds, requests.get(0).until() != AssessmentStage.MATRIX);
     }
 
-    /** Has another process do the unfinished jobs if they are long, and returns its exit status. */
+    /** Has another process do the unfinished jobs if they are long, and returns its exit status. Otherwise it prints their missing facts. */
     static OptionalInt prepare(JobOptions given, List<AssessmentJob> jobs) throws InterruptedException {
         List<AssessmentRequest> open = jobs.stream()
                 .filter(each -> !each.isFinished())
                 .map(each -> each.request)
                 .toList();
-        if (given.workers != null || open.isEmpty()) {
-            return OptionalInt.empty();
+        OptionalInt status = OptionalInt.empty();
+        if (given.workers == null && !open.isEmpty()) {
+            double seconds =
+                    open.stream().mapToDouble(Assessor::estimatedSeconds).sum();
+            status = LongRun.prepare(
+                    given.spec, given.options, seconds, open.getFirst().until() != AssessmentStage.MATRIX);
         }
-        double seconds = open.stream().mapToDouble(Assessor::estimatedSeconds).sum();
-        return LongRun.prepare(given.spec, given.options, seconds, open.get(0).until() != AssessmentStage.MATRIX);
+        if (status.isEmpty() && !given.options.quiet()) {
+            for (AssessmentRequest each : open) {
+                String prefix = jobs.size() > 1 ? each.scenario().source().path() + ": " : "";
+                Output.announceMissing(
+                        given.spec, prefix, List.of(SystemFile.of(each).scenario()), MissingFacts::all);
+            }
+        }
+        return status;
     }
 
     /** Assesses the file after its {@link #check}. The caller writes the final documents. */

@@ -1,5 +1,6 @@
 package dsqlsim.cli;
 
+import dsqlsim.assess.MissingFacts;
 import dsqlsim.cli.Output.JsonFile;
 import dsqlsim.cli.ScenarioOptions.ScenarioNames;
 import dsqlsim.files.FileOutput.UnwritableOutputException;
@@ -22,7 +23,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "check",
         mixinStandardHelpOptions = true,
-        description = "Validate scenarios and report every error with its location. Does not simulate.",
+        description =
+                "Validate scenarios, report every error with its location, and list the missing facts that keep a verdict"
+                        + " from passing. Simulates no fault.",
         footer = {
             "",
             "Examples:",
@@ -49,13 +52,19 @@ public final class CheckCommand implements Callable<Integer> {
             description = "Override a scenario value or model parameter. Repeatable.")
     private List<String> overrides = List.of();
 
-    @Option(names = "--json", paramLabel = "F", description = "Write the errors and warnings as JSON.")
+    @Option(names = "--json", paramLabel = "F", description = "Write the errors, warnings and missing facts as JSON.")
     private Path json;
 
     @Option(names = "--quiet", description = "Print nothing for valid scenarios.")
     private boolean quiet;
 
-    private record CheckedFile(String file, String name, boolean ok, List<Problem> problems, List<String> warnings) {}
+    private record CheckedFile(
+            String file,
+            String name,
+            boolean ok,
+            List<Problem> problems,
+            List<String> warnings,
+            List<String> missing) {}
 
     private record CheckSummary(List<CheckedFile> files) {}
 
@@ -72,12 +81,15 @@ public final class CheckCommand implements Callable<Integer> {
     private CheckedFile check(String file) {
         try {
             Scenario scenario = InputFiles.scenario(file, overrides);
+            List<String> missing = quiet && json == null ? List.of() : new MissingFacts(scenario).all();
             if (!quiet) {
                 Output out = new Output(spec);
                 out.line(Terminal.safe(file) + ": ok");
                 scenario.assumed().forEach(each -> out.line("  warning: " + each));
+                missing.forEach(each -> out.line("  " + Output.missing(each)));
             }
-            return new CheckedFile(SharedText.path(file, files), scenario.name(), true, List.of(), scenario.assumed());
+            return new CheckedFile(
+                    SharedText.path(file, files), scenario.name(), true, List.of(), scenario.assumed(), missing);
         } catch (InvalidScenario e) {
             PrintWriter err = spec.commandLine().getErr();
             e.problems().forEach(problem -> Output.error(err, problem.toString()));
@@ -85,7 +97,7 @@ public final class CheckCommand implements Callable<Integer> {
                     .map(each -> new Problem(
                             SharedText.path(each.file(), files), each.line(), each.column(), each.message()))
                     .toList();
-            return new CheckedFile(SharedText.path(file, files), null, false, problems, List.of());
+            return new CheckedFile(SharedText.path(file, files), null, false, problems, List.of(), List.of());
         }
     }
 }

@@ -1,5 +1,6 @@
 package dsqlsim.cli;
 
+import dsqlsim.assess.MissingFacts;
 import dsqlsim.cli.Terminal.Progress;
 import dsqlsim.explore.Exploration;
 import dsqlsim.explore.KillTable;
@@ -195,6 +196,9 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
                     "--verify does not repeat the runs that --out already holds. Use a new folder to verify them");
         }
         Output.warnOfOrigin(spec, new ModelOrigin(state.version(), state.model()));
+        if (objectives && !quiet) {
+            Output.announceMissing(spec, "", List.of(request.base()), MissingFacts::all);
+        }
         Exploration exploration = state.otherModel().isEmpty()
                 ? explore(request, totals, state, folder)
                 : new Exploration(request, totals, each -> {});

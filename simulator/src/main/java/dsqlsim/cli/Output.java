@@ -1,6 +1,7 @@
 package dsqlsim.cli;
 
 import com.google.common.collect.Iterables;
+import dsqlsim.assess.MissingFacts;
 import dsqlsim.files.FileOutput;
 import dsqlsim.files.FileOutput.UnwritableOutputException;
 import dsqlsim.files.JsonFormat;
@@ -13,8 +14,10 @@ import dsqlsim.report.Comparison;
 import dsqlsim.run.ModelOrigin;
 import dsqlsim.run.conclude.Reproduction;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.vocabulary.Doubt;
 import dsqlsim.vocabulary.Warning;
 import dsqlsim.vocabulary.WarningKind;
+import dsqlsim.words.Words;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -22,6 +25,8 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
@@ -60,6 +65,23 @@ final class Output {
     /** Warns on standard error if results are from another version or model. {@code --quiet} does not hide this warning. */
     static void warnOfOrigin(CommandSpec spec, ModelOrigin origin) {
         origin.warning().ifPresent(each -> warn(spec, WarningKind.UNEQUAL_RUNS, each + "."));
+    }
+
+    /** Returns the line of a fact whose absence keeps a verdict from passing. */
+    static String missing(String fact) {
+        return "missing: " + Words.capitalized(fact);
+    }
+
+    /** Prints on standard error what keeps the systems of a study from passing. {@code facts} selects what the study needs. */
+    static void announceMissing(
+            CommandSpec spec, String prefix, List<Scenario> systems, Function<MissingFacts, List<String>> facts) {
+        systems.stream()
+                .map(MissingFacts::new)
+                .filter(MissingFacts::hasLimits)
+                .flatMap(each ->
+                        Stream.concat(each.scenario().doubts().stream().map(Doubt::text), facts.apply(each).stream()))
+                .distinct()
+                .forEach(each -> error(spec.commandLine().getErr(), prefix + missing(each)));
     }
 
     /** Prints a warning on standard error. */

@@ -1,10 +1,14 @@
 package dsqlsim.cli;
 
+import dsqlsim.assess.MissingFacts;
 import dsqlsim.cli.Terminal.Progress;
+import dsqlsim.refit.Port;
+import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.Library;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.Iterator;
+import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The options by which commands that run a scenario several times read it. */
@@ -31,6 +35,15 @@ final class ScenarioOptions extends GoverningOptions {
 
     boolean quiet() {
         return quiet;
+    }
+
+    /** Prints the missing facts of the architectures that a study compares. With {@code --quiet}, it prints nothing. */
+    void announceMissing(List<Port> fits) {
+        if (!quiet) {
+            List<Scenario> systems =
+                    fits.stream().filter(Port::fits).map(Port::scenario).toList();
+            Output.announceMissing(spec, "", systems, MissingFacts::withoutRun);
+        }
     }
 
     /** A line that says how far it is, where somebody watches; its {@code close} takes it away. */

@@ -51,7 +51,7 @@ class RemedyImportTest {
             Aurora instance Backup CopyActions | region rpo=14h | Back up every 12 | ScheduleExpression=0/12 StartWindowMinutes=60 | AWS Backup: Schedule |
             Dsql Backup | mistake rpo=3h | Back up every hour | ScheduleExpression=* StartWindowMinutes=60 | AWS Backup: Schedule |
             Dsql | mistake rpo=6h | Back up every 4 | Backup ScheduleExpression=0/4 StartWindowMinutes=60 | AWS Backup: Schedule |
-            Aurora instance second application | zone rto=50s | Let the load | FAST_CHECKS | The target group | routing.dns-ttl=30s
+            Aurora instance second application | zone rto=50s | Let the load | FAST_CHECKS | The target group | application.lost-node-time=30s
             GLOBAL instance=Home | region rto=5m | Run an instance | instance=Always | Aurora: a DB instance |
             GLOBAL rds.global_db_rpo=20 | region rto=5m | Remove the lag | rds.global_db_rpo=-1 | Aurora: rds.global |
             GLOBAL application | region rto=10m | Run a full | application=Always Route=Always | A second deployment |

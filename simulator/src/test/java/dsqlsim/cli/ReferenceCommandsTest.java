@@ -32,7 +32,7 @@ class ReferenceCommandsTest {
                 .isEqualTo(bad + ":2:11: duration: expected a duration above 0 such as '20ms' or '5m', not '5'\n"
                         + bad + ":3:11: workload: expected at least one workload\n"
                         + "nothing.yaml: there is no such file, and no bundled scenario of that name\n");
-        assertThat(out.toString()).isEqualTo("region-loss: ok\n");
+        assertThat(out.toString()).startsWith("region-loss: ok\n  missing: ").hasLineCount(2);
         JsonNode files = JSON.readTree(json.toFile()).path("files");
         assertThat(files).hasSize(3);
         assertThat(files.get(0).path("problems").get(0).path("line").asInt()).isEqualTo(2);

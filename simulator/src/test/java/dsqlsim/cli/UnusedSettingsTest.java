@@ -47,7 +47,9 @@ class UnusedSettingsTest {
         assertThat(printed("compare", file, "--architectures=aurora-multi-az,self-managed", "--set=backup.repoint=1s"))
                 .contains(warning)
                 .containsOnlyOnce("has no effect");
-        assertThat(printed("check", file, "--set=rds.multi-az-instance=on")).endsWith(": ok ");
+        assertThat(printed("check", file, "--set=rds.multi-az-instance=on"))
+                .contains(": ok ")
+                .doesNotContain("warning");
     }
 
     @Test

@@ -16,7 +16,6 @@ import dsqlsim.vocabulary.EventTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 
 /** The sentences of a headline that say what one run of this length cannot show. Each begins with a space. */
 final class RunCaveats {
@@ -39,18 +38,25 @@ final class RunCaveats {
                         : "");
     }
 
-    /** Returns the doubt that the headline names: the first that withheld a pass, unless the run fails anyway. */
-    static Optional<RunDoubt> decidingDoubt(RunResult result) {
-        return result.doubts().stream()
-                .filter(RunDoubt::withheld)
-                .findFirst()
-                .filter(each -> VerdictRules.verdict(result) == Verdict.UNKNOWN);
+    /** Returns the doubts that the headline names: each that keeps a limit from passing, unless the run fails anyway. */
+    static List<RunDoubt> namedDoubts(RunResult result) {
+        return VerdictRules.verdict(result) != Verdict.UNKNOWN
+                ? List.of()
+                : result.doubts().stream().filter(RunDoubt::blocksPass).toList();
+    }
+
+    /** Returns a line about an unverified limit without a reason that the headline has already given. */
+    static String withoutNamedDoubt(RunResult result, String line) {
+        String brief = line;
+        for (RunDoubt each : namedDoubts(result)) {
+            brief = brief.replace(", but " + each.clause() + ".", ".").replace(", but " + each.reason() + ".", ".");
+        }
+        return brief;
     }
 
     private static String doubt(RunResult result) {
-        return decidingDoubt(result)
-                .map(each -> " This is no PASS: " + each.text())
-                .orElse("");
+        List<String> texts = namedDoubts(result).stream().map(RunDoubt::text).toList();
+        return texts.isEmpty() ? "" : " This is no PASS: " + String.join(" Also, ", texts);
     }
 
     private static String threat(RunResult result) {
@@ -135,7 +141,7 @@ final class RunCaveats {
                         + FigureOverRuns.firstRun(result) + "."
                         + (FigureOverRuns.isRepeated(result)
                                         || result.confirmation() != null
-                                        || decidingDoubt(result).isPresent()
+                                        || !namedDoubts(result).isEmpty()
                                 ? ""
                                 : " Chance decides that: to test both outcomes, add --repeat 20."))
                 .orElse("");

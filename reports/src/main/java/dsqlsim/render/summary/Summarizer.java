@@ -97,7 +97,9 @@ public final class Summarizer {
         DecidingTimers timers = DecidingTimers.of(result);
         return new Summary(
                 ruling.status(),
-                ruling.reasons(),
+                ruling.reasons().stream()
+                        .map(each -> RunCaveats.withoutNamedDoubt(result, each))
+                        .toList(),
                 subject(),
                 Gist.of(result)
                         + (ruling.status() == PassStatus.NO_OBJECTIVES ? missingObjective() : "")
@@ -116,9 +118,8 @@ public final class Summarizer {
                 assumed(timeline, timers),
                 result.warnings().stream()
                         .filter(each -> !isAssumption(each) && !VerdictReasons.replaces(result, each))
-                        .filter(each -> RunCaveats.decidingDoubt(result)
-                                .filter(named -> named.text().equals(each))
-                                .isEmpty())
+                        .filter(each -> RunCaveats.namedDoubts(result).stream()
+                                .noneMatch(named -> named.text().equals(each)))
                         .toList());
     }
 

@@ -212,7 +212,8 @@ public enum RecoveryPhase {
             case "aurora-global.rebuild-time" -> this == REBUILD || this == RESTORE || this == LAG_LIMIT;
             case "lifecycle.peer-time" -> this == RESTORE;
             case "journal.catch-up-rate" -> this == REBUILD || this == REPLAY;
-            case "application.decision-time" -> this == TRAFFIC_SWITCH;
+            case "aurora.failover-detect" -> this == DETECT || this == SYNC_STANDBY;
+            case "application.decision-time", "application.lost-node-time" -> this == TRAFFIC_SWITCH;
             default -> parameters.contains(setting);
         };
     }

@@ -3,6 +3,7 @@ package dsqlsim.vocabulary;
 import static dsqlsim.vocabulary.WarningKind.WarningSort.ASSUMPTION;
 import static dsqlsim.vocabulary.WarningKind.WarningSort.DOUBT;
 import static dsqlsim.vocabulary.WarningKind.WarningSort.DOUBT_ABOUT_CHANCE;
+import static dsqlsim.vocabulary.WarningKind.WarningSort.DOUBT_ABOUT_MODEL;
 import static dsqlsim.vocabulary.WarningKind.WarningSort.OBSERVATION;
 
 import java.util.Locale;
@@ -67,17 +68,17 @@ public enum WarningKind {
     /** The real service does not offer the system. */
     IMPOSSIBLE_SYSTEM(DOUBT),
     /** The scenario models too little of the imported traffic. */
-    PARTIAL_IMPORT(DOUBT),
+    PARTIAL_IMPORT(DOUBT_ABOUT_MODEL),
     /** The run depends on a weakness of the imported infrastructure that is not simulated. */
-    OPEN_FINDING(DOUBT),
+    OPEN_FINDING(DOUBT_ABOUT_MODEL),
     /** The real service can be slower than the model by more than the margin of a limit. */
-    LATENCY_ERROR(DOUBT),
+    LATENCY_ERROR(DOUBT_ABOUT_MODEL),
     /** The model omits waits and aborts that a large clock error causes. */
-    UNCOVERED_CLOCK_ERROR(DOUBT),
+    UNCOVERED_CLOCK_ERROR(DOUBT_ABOUT_MODEL),
     /** The model omits a behaviour of the service or of a client library, and the run reached the situation in which it matters. */
-    OMITTED_BEHAVIOUR(DOUBT),
+    OMITTED_BEHAVIOUR(DOUBT_ABOUT_MODEL),
     /** An idle serverless instance would pause. */
-    PAUSED_INSTANCE(DOUBT),
+    PAUSED_INSTANCE(DOUBT_ABOUT_MODEL),
     /** A fault came before the first connection. */
     FAULT_AT_START(DOUBT),
     /** A part of a fault did not happen. */
@@ -106,6 +107,8 @@ public enum WarningKind {
         OBSERVATION,
         /** Says that a pass may be wrong. */
         DOUBT,
+        /** Says that the real figure may be worse than the simulated one. A result gives the range of such a doubt. */
+        DOUBT_ABOUT_MODEL,
         /** Says that a pass may depend on its seed. Enough runs end such a doubt. */
         DOUBT_ABOUT_CHANCE
     }
@@ -117,7 +120,11 @@ public enum WarningKind {
     }
 
     public boolean isDoubt() {
-        return sort == DOUBT || sort == DOUBT_ABOUT_CHANCE;
+        return sort == DOUBT || isAboutModel() || isAboutChance();
+    }
+
+    public boolean isAboutModel() {
+        return sort == DOUBT_ABOUT_MODEL;
     }
 
     public boolean isAboutChance() {

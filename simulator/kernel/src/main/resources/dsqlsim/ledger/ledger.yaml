@@ -1412,7 +1412,7 @@ aurora.heartbeat:
   plausible: 100ms to 2s
 
 aurora.failover-detect:
-  note: Time without a heartbeat from the writer after which a reader is promoted.
+  note: Time without a heartbeat from the writer after which a reader is promoted. If a scenario sets it, an RDS instance that loses its standby also stalls its commits for this long.
   duration: 3s
   plausible: 1s to 30s
   inferred: the remainder of the 6 s failover with a topology-aware driver in <talk>
@@ -1817,6 +1817,12 @@ application.health-check:
   ideal: 0ms
   plausible: 7s to 120s
   inferred: "the defaults of an Application Load Balancer: two failed checks, 30 s apart, with a timeout of 5 s"
+
+application.lost-node-time:
+  note: Time for which users stay with the load balancer's node in a lost zone, until their DNS answer expires or they try another address. With 0s it is not simulated, and an RTO limit below the plausible maximum can be UNKNOWN.
+  duration: 0s
+  plausible: 0s to 60s
+  documented: "Elastic Load Balancing user guide: the DNS entry of a load balancer's nodes has a TTL of 60 s"
 
 application.accelerator-delay:
   note: Time that Global Accelerator adds to the health check of a load balancer. No AWS setting changes it, and route53.interval does not apply.

@@ -1,7 +1,9 @@
 package dsqlsim.report;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.Doubt;
 import dsqlsim.vocabulary.WarningKind;
 
@@ -12,16 +14,42 @@ import dsqlsim.vocabulary.WarningKind;
  * @param reason the reason as a clause
  * @param step the one step that decides, as a lower-case imperative
  * @param withheld true if it turned a pass into unknown; false if no limit would pass without it
+ * @param range the figures that a doubt about the model leaves possible, for the first limit among them; left out if no limit is
  */
-@JsonPropertyOrder({"kind", "reason", "step", "withheld"})
+@JsonPropertyOrder({"kind", "reason", "step", "withheld", "range"})
 public record RunDoubt(
         @JsonProperty(required = true) String kind,
         @JsonProperty(required = true) String reason,
         @JsonProperty(required = true) String step,
-        @JsonProperty(required = true) boolean withheld) {
+        @JsonProperty(required = true) boolean withheld,
+        @JsonInclude(JsonInclude.Include.NON_NULL) DoubtRange range) {
 
-    public static RunDoubt of(Doubt doubt, boolean withheld) {
-        return new RunDoubt(doubt.kind().id(), doubt.reason(), doubt.step(), withheld);
+    /**
+     * The range from a simulated figure to the worst real one, and a limit that lies inside it.
+     *
+     * @param simulated the figure of the run
+     * @param worst the worst figure that the real system can have; left out if no bound is known
+     * @param limit the limit of the objective or expectation
+     * @param unit the unit of the three figures, such as {@code s} or {@code share}; left out of a count
+     */
+    @JsonPropertyOrder({"simulated", "worst", "limit", "unit"})
+    public record DoubtRange(
+            @JsonProperty(required = true) double simulated,
+            @JsonInclude(JsonInclude.Include.NON_NULL) Double worst,
+            @JsonProperty(required = true) double limit,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String unit) {
+
+        /** Returns the range in words: {@code 34 ms simulated, up to 64 ms possible, limit 60 ms}. */
+        public String text() {
+            String bound = worst == null
+                    ? "no known bound"
+                    : (worst < simulated ? "down to " : "up to ") + Figures.value(worst, unit) + " possible";
+            return Figures.value(simulated, unit) + " simulated, " + bound + ", limit " + Figures.value(limit, unit);
+        }
+    }
+
+    public static RunDoubt of(Doubt doubt, boolean withheld, DoubtRange range) {
+        return new RunDoubt(doubt.kind().id(), doubt.reason(), doubt.step(), withheld, range);
     }
 
     /** Returns true if there is a doubt, and it turned a pass into unknown. */
@@ -31,7 +59,7 @@ public record RunDoubt(
 
     /** Returns a doubt with the judge's finding on whether it withheld a pass; null for null. */
     static RunDoubt judged(RunDoubt doubt, boolean withheld) {
-        return doubt == null ? null : new RunDoubt(doubt.kind, doubt.reason, doubt.step, withheld);
+        return doubt == null ? null : new RunDoubt(doubt.kind, doubt.reason, doubt.step, withheld, doubt.range);
     }
 
     public boolean hasKind(WarningKind other) {
@@ -49,11 +77,20 @@ public record RunDoubt(
 
     /** Returns the reason and the step as one clause. */
     public String clause() {
-        return reason + "; " + step;
+        return rangedReason() + "; " + step;
     }
 
     /** Returns the entry that this doubt has among the warnings of its result. */
     public String text() {
-        return Doubt.text(reason, step);
+        return Doubt.text(rangedReason(), step);
+    }
+
+    private String rangedReason() {
+        return range == null ? reason : reason + " (" + range.text() + ")";
+    }
+
+    /** Returns true if this doubt keeps a limit from passing, alone or together with another reason. */
+    public boolean blocksPass() {
+        return withheld || range != null || hasKind(WarningKind.IMPOSSIBLE_SYSTEM);
     }
 }

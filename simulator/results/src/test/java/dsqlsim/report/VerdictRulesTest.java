@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The verdict of a fault follows from its facts alone. Each fault here has an RTO objective of 30 s and an RPO objective of 1 s. */
 class VerdictRulesTest {
-    private static final RunDoubt DOUBT = new RunDoubt("random-timers", "any reason", "any step", false);
+    private static final RunDoubt DOUBT = new RunDoubt("random-timers", "any reason", "any step", false, null);
 
     /** A fact, and the verdicts on the RTO and the RPO of a run that stands alone and would otherwise pass. */
     private enum Fact {

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 
 /** The applications of a run. Without a hosted workload, it adds no node and reads no parameter. */
 public final class ApplicationTier {
+    /** The setting with the time for which users stay with the load balancer's node in a lost zone. */
+    public static final String LOST_NODE_TIME = "application.lost-node-time";
+
     private final World world;
     private final PendingSteps steps;
 
@@ -52,7 +55,10 @@ public final class ApplicationTier {
                 .filter(each -> each.application() == null)
                 .map(WorkloadSpec::name)
                 .toList();
-        grid = specs.stream().anyMatch(WorkloadSpec::hosted) ? new InstanceGrid(world) : null;
+        long lostNode = specs.stream().anyMatch(WorkloadSpec::usesBalancerNodes) && settings.overridden(LOST_NODE_TIME)
+                ? settings.nanos(LOST_NODE_TIME)
+                : 0;
+        grid = specs.stream().anyMatch(WorkloadSpec::hosted) ? new InstanceGrid(world, lostNode > 0) : null;
         for (WorkloadSpec spec : specs) {
             if (!spec.hosted()) {
                 workloads.add(null);
@@ -61,12 +67,13 @@ public final class ApplicationTier {
             int users = world.geography().regionIndex(spec.region());
             TimerSetting healthCheck = settings.timer("application.health-check");
             long zonalShift = settings.nanos("application.zonal-shift");
+            long ownLostNode = spec.usesBalancerNodes() ? lostNode : 0;
             List<RegionalFleet> fleets = new ArrayList<>();
-            fleets.add(new RegionalFleet(grid, steps, spec, users, healthCheck, zonalShift));
+            fleets.add(new RegionalFleet(grid, steps, spec, users, healthCheck, zonalShift, ownLostNode));
             TrafficSwitch traffic = null;
             if (spec.application().standby() != null) {
                 fleets.add(new RegionalFleet(
-                        grid, steps, spec.atStandby(regionalEndpoints), users, healthCheck, zonalShift));
+                        grid, steps, spec.atStandby(regionalEndpoints), users, healthCheck, zonalShift, ownLostNode));
                 boolean hasOwnOrder = orders.stream()
                         .anyMatch(each -> each.action().equals("take-out")
                                 && each.region().equals(spec.region()));

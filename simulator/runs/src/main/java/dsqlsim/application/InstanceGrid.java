@@ -4,6 +4,7 @@ import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.world.Geography;
 import dsqlsim.world.World;
 import java.util.Arrays;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** One application host in each zone, which all workloads share, and the users of each region. */
@@ -15,24 +16,41 @@ final class InstanceGrid {
     private final ClientSite[][] hosts;
     private final ClientSite[] users;
 
+    /** The nodes of the load balancers, by region and zone. They fail only with their place. Null unless the run simulates their loss. */
+    private final ClientSite[][] balancers;
+
     /** By region of the scenario, the region whose nodes stand for it. A restore into another region exchanges two entries. */
     private final int[] simulated;
 
-    InstanceGrid(World world) {
+    InstanceGrid(World world, boolean withBalancers) {
         this.world = world;
         Geography places = world.geography();
         hosts = new ClientSite[places.fullRegions()][];
         users = new ClientSite[hosts.length];
+        balancers = withBalancers ? new ClientSite[hosts.length][] : null;
         simulated = new int[hosts.length];
         for (int region = 0; region < hosts.length; region++) {
             simulated[region] = region;
             users[region] = new ClientSite(world, "users." + places.regionName(region), region, NO_ZONE);
-            hosts[region] = new ClientSite[places.zones(region)];
-            for (int zone = 0; zone < hosts[region].length; zone++) {
-                hosts[region][zone] =
-                        new ClientSite(world, "application." + places.zoneName(region, zone), region, zone, true);
+            hosts[region] = inEachZone("application.", region);
+            if (withBalancers) {
+                balancers[region] = inEachZone("balancer.", region);
             }
         }
+    }
+
+    private ClientSite[] inEachZone(String prefix, int region) {
+        Geography places = world.geography();
+        return IntStream.range(0, places.zones(region))
+                .mapToObj(zone -> new ClientSite(world, prefix + places.zoneName(region, zone), region, zone, true))
+                .toArray(ClientSite[]::new);
+    }
+
+    /** Returns true if users cannot reach the load balancer's node in a zone, but can reach another one of its region. */
+    boolean hasLostBalancerNode(int region, int zone, int userRegion) {
+        ClientSite[] nodes = balancers[simulated[region]];
+        Predicate<ClientSite> answers = each -> each.up() && world.connects(users(userRegion), each);
+        return !answers.test(nodes[zone % nodes.length]) && Arrays.stream(nodes).anyMatch(answers);
     }
 
     ClientSite host(int region, int zone) {

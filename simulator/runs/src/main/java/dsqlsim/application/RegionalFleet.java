@@ -95,6 +95,10 @@ final class RegionalFleet implements Hosting.Fleet {
     private final int userRegion;
     private final TimerSetting healthCheck;
     private final long zonalShiftNanos;
+
+    /** The time for which users stay with the load balancer's node in a lost zone; 0 if that is not simulated. */
+    private final long lostNodeNanos;
+
     private final long key;
     private final List<ZoneTarget> targets = new ArrayList<>();
     private List<ZoneTarget> balanced;
@@ -113,7 +117,8 @@ final class RegionalFleet implements Hosting.Fleet {
             WorkloadSpec spec,
             int userRegion,
             TimerSetting healthCheck,
-            long zonalShiftNanos) {
+            long zonalShiftNanos,
+            long lostNodeNanos) {
         this.world = grid.world;
         this.grid = grid;
         this.steps = steps;
@@ -121,6 +126,7 @@ final class RegionalFleet implements Hosting.Fleet {
         this.userRegion = userRegion;
         this.healthCheck = healthCheck;
         this.zonalShiftNanos = zonalShiftNanos;
+        this.lostNodeNanos = lostNodeNanos;
         Geography places = world.geography();
         region = places.regionIndex(spec.region());
         key = Randomness.key(Randomness.key(Randomness.key(world.seed(), "load-balancer"), spec.name()), spec.region());
@@ -148,9 +154,7 @@ final class RegionalFleet implements Hosting.Fleet {
                 target.removed = false;
                 int change = ++target.changes;
                 if (!target.serving) {
-                    steps.after(
-                            world.timers().start(healthCheck, Randomness.key(Randomness.key(key, target.zone), change)),
-                            () -> remove(target, change));
+                    steps.after(removalNanos(target), () -> remove(target, change));
                 }
             }
             checkLinks(target);
@@ -159,6 +163,15 @@ final class RegionalFleet implements Hosting.Fleet {
         servingSinceNanos = isServing() ? Math.min(servingSinceNanos, world.now()) : Long.MAX_VALUE;
         rebalance();
         return changed;
+    }
+
+    /** Starts the timers of a failed zone. It gets its share of the requests until the later of them has expired. */
+    private long removalNanos(ZoneTarget target) {
+        long checked =
+                world.timers().start(healthCheck, Randomness.key(Randomness.key(key, target.zone), target.changes));
+        return lostNodeNanos > checked && grid.hasLostBalancerNode(region, target.zone, userRegion)
+                ? world.timers().start(ApplicationTier.LOST_NODE_TIME, lostNodeNanos)
+                : checked;
     }
 
     /** Health checks do not find a degraded zone. Only a zonal shift removes it, until its links are repaired. */

@@ -4,6 +4,7 @@ import dsqlsim.ledger.Settings;
 import dsqlsim.vocabulary.RdsDeployment;
 import dsqlsim.workload.ApplicationSpec.SwitchKind;
 import dsqlsim.workload.RoutingSpec;
+import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.FactFile;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -68,11 +69,7 @@ record SettingCondition(Pattern settings, String needs, String advice, boolean f
                 scenario.topology().autoPartitions() || scenario.topology().autoShards();
             case "regions" -> scenario.topology().places().regions().size() > 1;
             case "hosted" -> scenario.workloads().stream().anyMatch(each -> each.hosted());
-            case "fast-balancer" ->
-                scenario.settings().overridden("application.health-check")
-                        && scenario.workloads().stream()
-                                .anyMatch(each ->
-                                        each.hosted() && each.application().switchKind() != SwitchKind.ACCELERATOR);
+            case "balancer-nodes" -> scenario.workloads().stream().anyMatch(WorkloadSpec::usesBalancerNodes);
             case "standby" -> !switches.isEmpty();
             case "accelerator" -> switches.contains(SwitchKind.ACCELERATOR);
             case "operated-switch" -> switches.contains(SwitchKind.OPERATOR);

@@ -7,11 +7,13 @@ import dsqlsim.report.DuplicateCommits;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FailureHarm;
+import dsqlsim.report.FaultDetail.FailingLoad;
 import dsqlsim.report.FaultEvidence.EvidenceGap;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryPoint;
 import dsqlsim.report.ObservedOutages;
+import dsqlsim.report.RunDoubt;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.RunRole;
@@ -23,6 +25,8 @@ import dsqlsim.vocabulary.EventTypes;
 import dsqlsim.vocabulary.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +50,9 @@ public record FailureOutcome(
         boolean typesVerified,
         boolean needsFullSize,
         double decisionSeconds) {
+
+    /** The text between two reasons for an unknown verdict. */
+    public static final String ALSO = ". Also, ";
     /** Returns true if the outcome comes from a longer run than the scenario describes. */
     public boolean extended() {
         return last.trial() != first.trial();
@@ -95,7 +102,7 @@ public record FailureOutcome(
         boolean violated = result.verdict() == RunVerdict.VIOLATED;
         double used = 0;
         CauseKind cause = CauseKind.OTHER;
-        String unknown = shortfall;
+        String unknown = null;
         for (FaultResult fault : result.faults()) {
             ObjectiveResult objective = fault.objective();
             if (objective != null) {
@@ -126,7 +133,7 @@ public record FailureOutcome(
                 cause,
                 violated || shortfall != null,
                 typesVerified,
-                unknown,
+                unknown == null ? shortfall : unknown,
                 needsFullSize);
     }
 
@@ -156,13 +163,28 @@ public record FailureOutcome(
                 .anyMatch(each -> each.attempts().aborted().deadlock() > 0);
     }
 
-    /** Returns the reason why the run cannot verify a fault's objective; null if it can. */
+    /** Returns every reason why the run cannot verify a fault's objective, each with its step; null if it can. */
     public @Nullable String whyUnknown(FaultResult fault) {
         if (fault.objective() == null) {
             return fault.rtoUnknown();
         }
         if (fault.objective().rtoVerdict() == Verdict.MISSED) {
             return null;
+        }
+        String first = firstReason(fault);
+        if (first == null) {
+            return null;
+        }
+        Stream<String> doubts =
+                result.doubts().stream().filter(RunDoubt::blocksPass).map(RunDoubt::clause);
+        return Stream.concat(Stream.of(first), doubts).distinct().collect(Collectors.joining(ALSO));
+    }
+
+    private @Nullable String firstReason(FaultResult fault) {
+        // No longer run can verify the RTO of a load that fails without a fault.
+        FailingLoad load = fault.findings().failingLoad();
+        if (load != null && fault.objective().rto() != null) {
+            return load.clause() + (load.remedy() == null ? "" : "; " + load.remedy());
         }
         if (shortfall != null) {
             return shortfall;

@@ -15,6 +15,8 @@ final class AuroraConfig {
     /** Limits the work of a run with an almost immediate detection. */
     private static final long MIN_HEARTBEAT_NANOS = 10_000_000L;
 
+    static final String DETECTION = "aurora.failover-detect";
+
     /** Copies of storage, and how many of them a write and a read need. */
     static final int COPIES = 6;
 
@@ -42,6 +44,10 @@ final class AuroraConfig {
     final boolean lagPerRead;
     final long heartbeat;
     final long detect;
+
+    /** The stall of commits after an RDS instance has lost its standby. It is unpublished, so it is 0 unless the scenario sets it. */
+    final long standbyStallNanos;
+
     final TimerSetting promotionTime;
     final TimerSetting restartTime;
     final TimerSetting rebootTime;
@@ -125,7 +131,8 @@ final class AuroraConfig {
         readerLag = settings.distribution("aurora.reader-lag");
         lagPerRead = settings.text("aurora.reader-lag-per").equals("read");
         long interval = Math.max(1, settings.nanos("aurora.heartbeat"));
-        detect = settings.nanos("aurora.failover-detect");
+        detect = settings.nanos(DETECTION);
+        standbyStallNanos = deployment == RdsDeployment.MULTI_AZ && settings.overridden(DETECTION) ? detect : 0;
         // With rarer heartbeats, the control plane would replace every healthy writer.
         heartbeat = interval <= detect ? interval : Math.min(interval, Math.max(MIN_HEARTBEAT_NANOS, detect / 2));
         promotionTime = settings.timer(rds ? "rds.promotion-time" : "aurora.promotion-time");

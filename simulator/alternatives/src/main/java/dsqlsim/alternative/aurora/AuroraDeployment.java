@@ -119,8 +119,16 @@ final class AuroraDeployment implements Deployment, WaitSource, DeadlineSource, 
     }
 
     @Override
+    public void faultsChanged() {
+        if (config.standbyStallNanos > 0 && primary().hasWorkingWriter()) {
+            primary().control.writer().readerQuorum().watchStandby();
+        }
+    }
+
+    @Override
     public boolean waitsForStandby() {
-        return primary().hasWorkingWriter() && primary().control.writer().lacksReader();
+        return primary().hasWorkingWriter()
+                && primary().control.writer().readerQuorum().isMissing();
     }
 
     @Override
@@ -164,6 +172,7 @@ final class AuroraDeployment implements Deployment, WaitSource, DeadlineSource, 
             global.addDeadlines(all);
         }
         primary().control.addDeadlines(all);
+        primary().instances.forEach(each -> each.readerQuorum().addDeadline(all));
         for (StorageCopy each : primary().volume.copies) {
             Deadline.addStep(all, "a storage copy is rebuilt", config.segmentRepair.id(), each.repairDueNanos());
         }

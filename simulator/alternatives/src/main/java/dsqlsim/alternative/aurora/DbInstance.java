@@ -145,9 +145,8 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         return readers;
     }
 
-    /** Returns true if this instance could not commit, because it needs a reader's acknowledgement. */
-    boolean lacksReader() {
-        return readerQuorum.isMissing();
+    ReaderQuorum readerQuorum() {
+        return readerQuorum;
     }
 
     Forwarding forwarding() {
@@ -561,7 +560,7 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         if (state != InstanceState.WRITER) {
             return;
         }
-        if (lacksReader()) {
+        if (readerQuorum.isMissing()) {
             world.observer().broke("a-reader-acknowledges-each-commit", name, -1, -1, world.now());
         }
         world.observer().commitWaited(0, world.now() - redo.appendedAt, 0, world.now());

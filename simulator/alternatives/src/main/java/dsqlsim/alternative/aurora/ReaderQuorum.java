@@ -1,16 +1,20 @@
 package dsqlsim.alternative.aurora;
 
 import dsqlsim.alternative.locking.Redo;
+import dsqlsim.txn.Deadline;
+import dsqlsim.vocabulary.EventTypes;
 import dsqlsim.vocabulary.RdsDeployment;
 import dsqlsim.world.Timer;
 import java.util.ArrayDeque;
+import java.util.List;
 
-/** Holds the commits of an RDS Multi-AZ cluster's writer while no reader can acknowledge them, and notes the loss of an instance's standby. */
+/** Holds the commits of an RDS writer: while no reader of a cluster can acknowledge them, or until an instance has dropped its lost standby. */
 final class ReaderQuorum {
     private static final long CHECK_NANOS = 100_000_000L;
 
     private final DbInstance writer;
     private final Timer check;
+    private final Timer dropStandby;
 
     /** The commits that are durable and wait for a reader, in the order of the log. */
     private final ArrayDeque<Redo> held = new ArrayDeque<>();
@@ -18,16 +22,21 @@ final class ReaderQuorum {
     /** True if the standby of an RDS instance acknowledged the last commit. */
     private boolean hadStandby;
 
+    /** The time at which an RDS instance stops waiting for its lost standby; 0 if it is not waiting. */
+    private long stallEndNanos;
+
     ReaderQuorum(DbInstance writer) {
         this.writer = writer;
         check = new Timer(writer, AuroraKinds.TIMER, this::check);
+        dropStandby = new Timer(writer, AuroraKinds.TIMER, this::dropStandby);
     }
 
     /** Returns true if commits need a reader, and none is running and connected to the writer. A variant without readers needs none. */
     boolean isMissing() {
-        return writer.aurora().deployment == RdsDeployment.CLUSTER
-                && writer.aurora().readers > 0
-                && writer.cluster.instances.stream().noneMatch(this::acknowledges);
+        boolean needed = writer.aurora().deployment == RdsDeployment.CLUSTER
+                ? writer.aurora().readers > 0
+                : writer.world().now() < stallEndNanos;
+        return needed && writer.cluster.instances.stream().noneMatch(this::acknowledges);
     }
 
     private boolean acknowledges(DbInstance reader) {
@@ -51,8 +60,8 @@ final class ReaderQuorum {
         return true;
     }
 
-    /** A standby that is promoted, or that maintenance stops, leaves by plan. */
-    private void watchStandby() {
+    /** Notes the loss of an instance's standby, and starts the stall. A standby that is promoted, or that maintenance stops, leaves by plan. */
+    void watchStandby() {
         boolean hasStandby = writer.cluster.instances.stream().anyMatch(this::acknowledges);
         if (hadStandby
                 && !hasStandby
@@ -60,14 +69,46 @@ final class ReaderQuorum {
                 && writer.cluster.instances.stream()
                         .anyMatch(each -> each.state() == DbInstance.InstanceState.READER)) {
             writer.cluster.standbyLossesNanos.add(writer.world().now());
+            stall(writer.aurora().standbyStallNanos);
         }
         hadStandby = hasStandby;
+    }
+
+    private void stall(long nanos) {
+        if (nanos > 0) {
+            writer.world().timers().start(AuroraConfig.DETECTION, nanos);
+            stallEndNanos = writer.world().now() + nanos;
+            dropStandby.set(nanos);
+        }
+    }
+
+    private void dropStandby() {
+        stallEndNanos = 0;
+        if (writer.cluster.instances.stream().noneMatch(this::acknowledges)) {
+            writer.world()
+                    .observer()
+                    .happened(
+                            EventTypes.SYNC_STANDBY_CHANGED,
+                            writer.id,
+                            0,
+                            writer.epoch(),
+                            writer.world().now());
+        }
+        check();
+    }
+
+    void addDeadline(List<Deadline> all) {
+        if (stallEndNanos > 0 && isMissing()) {
+            Deadline.addStep(all, "RDS drops the lost standby", AuroraConfig.DETECTION, stallEndNanos);
+        }
     }
 
     /** Forgets the held commits of a writer that has stopped. The next writer finds them in the log. */
     void clear() {
         held.clear();
         hadStandby = false;
+        stallEndNanos = 0;
+        dropStandby.cancel();
     }
 
     private void check() {

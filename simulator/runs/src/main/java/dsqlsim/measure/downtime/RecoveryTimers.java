@@ -162,7 +162,11 @@ record RecoveryTimers(RecoveryParts outage, OutageMarks marks, TimerLog log, Mea
             long shifted = marks.applicationStep(EventTypes.ZONAL_SHIFT);
             String ofZone = shifted != NONE && shifted >= marks.applicationStep(EventTypes.ZONE_REMOVED)
                     ? "application.zonal-shift"
-                    : "application.health-check";
+                    : ranIn(phase).stream()
+                            .map(each -> each.setting().id())
+                            .filter("application.lost-node-time"::equals)
+                            .findFirst()
+                            .orElse("application.health-check");
             return saw(EventTypes.TRAFFIC_SWITCH_STARTED) ? checks : ofZone;
         }
         boolean byHealthCheck = marks.elected() == NONE && marks.unhealthyDuringFault() != NONE;

@@ -5,6 +5,7 @@ import dsqlsim.ledger.AcuRange;
 import dsqlsim.ledger.Settings;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.scenario.OfferedLoad;
+import dsqlsim.scenario.Scenario;
 import dsqlsim.text.Figures;
 import dsqlsim.txn.Deadline;
 import dsqlsim.txn.Deadline.DeadlineKind;
@@ -46,7 +47,7 @@ record ConnectionWarnings(FinishedRun run) {
         }
         if (dsql) {
             addBurstAllowance(warnings);
-        } else if (canPause() && !isOftenIdle()) {
+        } else if (canPause(run.stated()) && !isOftenIdle(run.stated())) {
             warnings.add(
                     new Warning(
                             WarningKind.ASSUMED_INPUT,
@@ -58,10 +59,7 @@ record ConnectionWarnings(FinishedRun run) {
 
     /** Returns the doubts about connection behaviour that the run omits. */
     List<Doubt> doubts() {
-        if (run.architecture().family() == Family.DSQL) {
-            return closedConnections();
-        }
-        return canPause() && isOftenIdle() ? pause() : List.of();
+        return run.architecture().family() == Family.DSQL ? closedConnections() : pause(run.stated());
     }
 
     /** Returns the burst allowances that run out after the end of the run. */
@@ -103,28 +101,33 @@ record ConnectionWarnings(FinishedRun run) {
         return doubts;
     }
 
-    private boolean canPause() {
-        Settings settings = run.stated().settings().remembering();
-        return run.architecture().family() == Family.AURORA
+    private static boolean canPause(Scenario scenario) {
+        Settings settings = scenario.settings().remembering();
+        return scenario.topology().design().family() == Family.AURORA
                 && AcuRange.startsAtZero(settings)
-                && !RdsDeployment.of(run.architecture().name(), settings::text).isRds();
+                && !RdsDeployment.of(scenario.topology().design().name(), settings::text)
+                        .isRds();
     }
 
-    private boolean isOftenIdle() {
-        double perSecond = run.stated().workloads().stream()
+    private static boolean isOftenIdle(Scenario scenario) {
+        double perSecond = scenario.workloads().stream()
                 .mapToDouble(each -> OfferedLoad.perSecond(each.arrivals()))
                 .sum();
         return perSecond * PAUSE_SECONDS < BUSY_REQUESTS;
     }
 
     /** A request that resumes the instance is slow. It also fails, unless its client waits for long enough. */
-    private List<Doubt> pause() {
+    static List<Doubt> pause(Scenario scenario) {
+        if (!canPause(scenario) || !isOftenIdle(scenario)) {
+            return List.of();
+        }
         Doubt doubt = Doubt.of(
                 WarningKind.PAUSED_INSTANCE,
-                stated(AcuRange.SETTING) + " lets an idle instance pause, which is not modelled."
+                AcuRange.SETTING + " = " + WaitSettings.textOf(scenario, AcuRange.SETTING)
+                        + " lets an idle instance pause, which is not modelled."
                         + " The first connection after a pause can take over 15 s",
                 "start that range at 0.5");
-        boolean patient = run.stated().workloads().stream()
+        boolean patient = scenario.workloads().stream()
                 .allMatch(each -> Math.min(
                                         each.connections().connectTimeoutNanos(),
                                         Math.min(each.timeoutNanos(), each.deadlineNanos()))

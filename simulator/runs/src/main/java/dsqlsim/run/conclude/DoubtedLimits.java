@@ -4,6 +4,7 @@ import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultEvidence;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.RunDoubt;
+import dsqlsim.report.RunDoubt.DoubtRange;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
 import dsqlsim.scenario.Scenario.Expectation;
@@ -11,10 +12,14 @@ import dsqlsim.vocabulary.Doubt;
 import dsqlsim.vocabulary.LimitKind;
 import dsqlsim.vocabulary.WarningKind;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Attaches each doubt of a run to the limits that it could change. {@link VerdictRules} then withholds their passes. */
 final class DoubtedLimits {
@@ -25,6 +30,21 @@ final class DoubtedLimits {
     private final Predicate<Doubt> applied;
     /** The texts of the doubts that withheld a pass. One text can have several doubts, each about other limits. */
     private final Set<String> withheld = new HashSet<>(); // Looked up, never iterated.
+
+    /** By the text of a doubt about the model, its range for the first limit that lies inside. */
+    private final Map<String, DoubtRange> ranges = new HashMap<>(); // Looked up, never iterated.
+
+    /** A doubt that could change one limit. {@code range} is null unless it is a doubt about the model. */
+    private record Applied(Doubt doubt, @Nullable DoubtRange range) {
+        static Applied of(Doubt doubt, @Nullable Double simulated, double worst, double limit, @Nullable String unit) {
+            return new Applied(
+                    doubt,
+                    simulated == null || !doubt.kind().isAboutModel()
+                            ? null
+                            : new DoubtRange(
+                                    simulated, Double.isFinite(doubt.error()) ? (Double) worst : null, limit, unit));
+        }
+    }
 
     /** {@code offered} is the number of requests of the run, by which failed requests become a share. */
     DoubtedLimits(List<Doubt> doubts, long offered, Predicate<Doubt> applied) {
@@ -48,8 +68,8 @@ final class DoubtedLimits {
 
     /** Returns a fault with the first doubt about each half of its objective as a further fact. */
     FaultResult addTo(FaultResult fault) {
-        RunDoubt rto = first(aboutRto(fault));
-        RunDoubt rpo = first(aboutRpo(fault));
+        RunDoubt rto = first(noted(aboutRto(fault)), false);
+        RunDoubt rpo = first(noted(aboutRpo(fault)), false);
         return rto == null && rpo == null
                 ? fault
                 : fault.withDetail(
@@ -58,35 +78,48 @@ final class DoubtedLimits {
 
     /** Returns the first doubt that would withhold a pass of a fault's RTO; null without one. */
     RunDoubt firstAboutRto(FaultResult fault) {
-        return withholding(aboutRto(fault));
+        return first(aboutRto(fault), true);
     }
 
     RunDoubt firstAboutRpo(FaultResult fault) {
-        return withholding(aboutRpo(fault));
+        return first(aboutRpo(fault), true);
     }
 
     RunDoubt firstAbout(Expectation limit, Double value) {
-        return withholding(matching(each -> couldChange(each, limit, value)));
+        return first(about(limit, value, null), true);
     }
 
-    private static RunDoubt withholding(List<Doubt> found) {
-        return found.isEmpty() ? null : RunDoubt.of(found.getFirst(), true);
-    }
-
-    private List<Doubt> aboutRto(FaultResult fault) {
+    private List<Applied> aboutRto(FaultResult fault) {
         return !isWithinRto(fault)
                 ? List.of()
-                : matching(each -> covers(each, fault, LimitKind.DOWNTIME)
-                        && fault.findings().evidence().rto().most() + each.error()
-                                > fault.objective().rto());
+                : about(
+                        fault,
+                        LimitKind.DOWNTIME,
+                        fault.findings().evidence().rto().most(),
+                        fault.objective().rto());
     }
 
-    private List<Doubt> aboutRpo(FaultResult fault) {
+    private List<Applied> aboutRpo(FaultResult fault) {
         return !isWithinRpo(fault)
                 ? List.of()
-                : matching(each -> covers(each, fault, LimitKind.DATA_LOSS)
-                        && fault.dataLoss().seconds() + each.error()
-                                > fault.objective().rpo());
+                : about(
+                        fault,
+                        LimitKind.DATA_LOSS,
+                        fault.dataLoss().seconds(),
+                        fault.objective().rpo());
+    }
+
+    private List<Applied> about(FaultResult fault, LimitKind kind, double seconds, double limit) {
+        return matching(each -> covers(each, fault, kind) && seconds + each.error() > limit)
+                .map(each -> Applied.of(each, seconds, seconds + each.error(), limit, "s"))
+                .toList();
+    }
+
+    private List<Applied> about(Expectation limit, @Nullable Double value, @Nullable String unit) {
+        return matching(each -> couldChange(each, limit, value))
+                .map(each ->
+                        Applied.of(each, value, value == null ? 0 : worse(each, limit, value), limit.value(), unit))
+                .toList();
     }
 
     private static boolean covers(Doubt doubt, FaultResult fault, LimitKind limit) {
@@ -101,14 +134,14 @@ final class DoubtedLimits {
         for (int i = 0; i < stated.size(); i++) {
             Expectation limit = stated.get(i);
             ExpectationResult result = measured.get(i);
-            List<Doubt> found = result.verdict() == Verdict.MET
-                    ? matching(each -> couldChange(each, limit, result.value()))
-                    : List.of();
+            List<Applied> found =
+                    result.verdict() == Verdict.MET ? noted(about(limit, result.value(), result.unit())) : List.of();
             markWithheld(found);
             judged.add(
                     found.isEmpty()
                             ? result
-                            : VerdictRules.unverified(result, first(found).clause(), null));
+                            : VerdictRules.unverified(
+                                    result, first(found, false).clause(), null));
         }
         return judged;
     }
@@ -124,10 +157,14 @@ final class DoubtedLimits {
             return true;
         }
         // A worse figure cannot miss a limit from the other side, such as 'rto > 5s'.
-        double worse = limit.metric().startsWith("availability")
+        return !limit.comparator().holds(worse(doubt, limit, value), limit.value());
+    }
+
+    /** Returns the worst figure that a doubt leaves possible. */
+    private double worse(Doubt doubt, Expectation limit, double value) {
+        return limit.metric().startsWith("availability")
                 ? Math.max(0, value - doubt.error() / Math.max(1, offered))
                 : value + doubt.error();
-        return !limit.comparator().holds(worse, limit.value());
     }
 
     /** A fault has the phases {@code ID}, {@code recovery ID} and {@code settled ID}. */
@@ -137,16 +174,24 @@ final class DoubtedLimits {
                 || phase.substring(phase.indexOf(' ') + 1).equals(doubt.fault());
     }
 
-    private List<Doubt> matching(Predicate<Doubt> applies) {
-        return doubts.stream().filter(applied.and(applies)).toList();
+    private Stream<Doubt> matching(Predicate<Doubt> applies) {
+        return doubts.stream().filter(applied.and(applies));
     }
 
-    private static RunDoubt first(List<Doubt> found) {
-        return found.isEmpty() ? null : RunDoubt.of(found.get(0), false);
+    private static RunDoubt first(List<Applied> found, boolean withholds) {
+        return found.isEmpty() ? null : RunDoubt.of(found.getFirst().doubt, withholds, found.getFirst().range);
     }
 
-    private void markWithheld(List<Doubt> found) {
-        found.forEach(each -> withheld.add(each.text()));
+    /** Keeps the ranges of some doubts for the result's list. */
+    private List<Applied> noted(List<Applied> found) {
+        found.stream()
+                .filter(each -> each.range != null)
+                .forEach(each -> ranges.putIfAbsent(each.doubt.text(), each.range));
+        return found;
+    }
+
+    private void markWithheld(List<Applied> found) {
+        found.forEach(each -> withheld.add(each.doubt.text()));
     }
 
     /** A doubt about a margin, a rare transaction type or a later event matters only if it withheld a pass. */
@@ -173,7 +218,7 @@ final class DoubtedLimits {
         }
         return doubts.stream()
                 .filter(each -> withheld.contains(each.text()) || concernsFigures(each))
-                .map(each -> RunDoubt.of(each, withheld.contains(each.text())))
+                .map(each -> RunDoubt.of(each, withheld.contains(each.text()), ranges.get(each.text())))
                 .distinct()
                 .toList();
     }

@@ -9,6 +9,7 @@ import dsqlsim.run.play.FinishedRun;
 import dsqlsim.scenario.ImportFindings;
 import dsqlsim.scenario.OpenFinding;
 import dsqlsim.scenario.OpenFinding.AffectedRuns;
+import dsqlsim.scenario.Scenario;
 import dsqlsim.text.Figures;
 import dsqlsim.text.UserText;
 import dsqlsim.vocabulary.Doubt;
@@ -17,29 +18,40 @@ import dsqlsim.vocabulary.LimitKind;
 import dsqlsim.vocabulary.WarningKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Finds the doubts that an import leaves about a run: a partial workload, and each open finding on which the run depends. */
 record ImportDoubts(FinishedRun run) {
     List<Doubt> all() {
+        // A driver measures the real infrastructure, with all its weaknesses.
+        return of(run.stated(), each -> !run.isDriven() && dependsOn(each), "the run depends on");
+    }
+
+    /** Returns the doubts that some run of a scenario can have. */
+    static List<Doubt> possible(Scenario scenario) {
+        boolean dsql = scenario.topology().design().family() == Family.DSQL;
+        return of(scenario, each -> each != AffectedRuns.ISOLATION || !dsql, "no run can pass if it depends on");
+    }
+
+    private static List<Doubt> of(Scenario scenario, Predicate<AffectedRuns> depends, String opening) {
         List<Doubt> doubts = new ArrayList<>();
-        ImportFindings imported = run.stated().imported();
+        ImportFindings imported = scenario.imported();
         if (imported.isPartial()) {
             doubts.add(Doubt.of(
                     WarningKind.PARTIAL_IMPORT,
                     "the scenario models only " + Figures.share(imported.modelledShare()) + " of the logged traffic",
                     "add the missing transactions, and then correct imported.modelled"));
         }
-        // A driver measures the real infrastructure, with all its weaknesses.
-        if (!run.isDriven()) {
-            imported.open().stream().filter(each -> dependsOn(each.affects())).forEach(each -> doubts.add(doubt(each)));
-        }
+        imported.open().stream()
+                .filter(each -> depends.test(each.affects()))
+                .forEach(each -> doubts.add(doubt(each, opening)));
         return doubts;
     }
 
-    private static Doubt doubt(OpenFinding finding) {
+    private static Doubt doubt(OpenFinding finding, String opening) {
         Doubt doubt = Doubt.of(
                 WarningKind.OPEN_FINDING,
-                "the run depends on the open finding " + UserText.printable(finding.finding()),
+                opening + " the open finding " + UserText.printable(finding.finding()),
                 "check it, and then delete its entry from imported.open");
         if (finding.affects().concernsSql()) {
             return doubt.about(LimitKind.ABORTS, LimitKind.AVAILABILITY, LimitKind.LATENCY);

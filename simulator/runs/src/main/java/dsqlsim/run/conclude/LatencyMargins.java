@@ -7,14 +7,12 @@ import dsqlsim.metric.Measures;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
-import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.Doubt;
 import dsqlsim.vocabulary.WarningKind;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Finds upper limits on DSQL's latency that hold by less than the model's error against public reports. */
 final class LatencyMargins {
@@ -37,8 +35,7 @@ final class LatencyMargins {
         if (run.architecture().family() != Family.DSQL || run.scenario().preset() == Preset.IDEAL) {
             return List.of();
         }
-        boolean calibrated = Stream.of("network.clients", "router.path-delay")
-                .anyMatch(run.stated().settings()::stated);
+        boolean calibrated = isCalibrated(run.stated().settings().remembering());
         double bytesSeconds = secondsOfLargeRows(run.stated());
         List<Doubt> doubts = new ArrayList<>();
         for (Expectation each : run.scenario().expectations()) {
@@ -52,22 +49,34 @@ final class LatencyMargins {
                     metric.startsWith("latency.transaction") ? TRANSACTION_ERROR_SECONDS : OPERATION_ERROR_SECONDS;
             boolean upper = !each.comparator().holds(Double.MAX_VALUE, each.value());
             if (upper && each.value() < RARE_STALL_SECONDS && (metric.endsWith(".max") || metric.endsWith(".p99.9"))) {
+                doubts.add(doubt(each, "it has rare stalls, which are not modelled", "limit the p99 instead")
+                        .within(RARE_STALL_SECONDS - value));
+            }
+            if (metric.matches(OF_WRITES) && !each.comparator().holds(value + bytesSeconds, each.value())) {
                 doubts.add(doubt(
-                        each, "it has rare stalls of up to 1 s, which are not modelled", "limit the p99 instead"));
-            } else if (metric.matches(OF_WRITES) && !each.comparator().holds(value + bytesSeconds, each.value())) {
+                                each,
+                                "large rows (" + ROW_SIZE + ") take time, which is not modelled",
+                                "measure the latency with 'dsqlsim drill'")
+                        .within(bytesSeconds));
+            }
+            if (!calibrated && !each.comparator().holds(value + Math.min(value, error), each.value())) {
                 doubts.add(doubt(
-                        each,
-                        "large rows (" + ROW_SIZE + ") can add " + Figures.duration(bytesSeconds)
-                                + " to a transaction, which is not modelled",
-                        "measure the latency with 'dsqlsim drill'"));
-            } else if (!calibrated && !each.comparator().holds(value + Math.min(value, error), each.value())) {
-                doubts.add(doubt(
-                        each,
-                        "users have reported latencies that exceed the model's by more than this margin",
-                        "set network.clients to half the time of your SELECT 1"));
+                                each,
+                                "users have reported higher latencies than the model's",
+                                "set network.clients to half the time of your SELECT 1, or raise the limit above that range")
+                        .within(Math.min(value, error)));
             }
         }
         return doubts;
+    }
+
+    /** Returns true if the scenario states a possible measurement of the clients' path. No message is faster than one hop in a zone. */
+    private static boolean isCalibrated(Settings settings) {
+        long measured = settings.nanos("network.clients");
+        return (settings.stated("network.clients")
+                        && measured > 0
+                        && measured >= settings.distribution("network.local").median())
+                || (settings.stated("router.path-delay") && settings.nanos("router.path-delay") > 0);
     }
 
     /** Returns the time that the largest transaction would take in addition if it wrote its bytes as rows of the default size. */

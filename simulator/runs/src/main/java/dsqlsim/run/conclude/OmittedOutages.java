@@ -4,7 +4,6 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Outage;
 import dsqlsim.fault.Partition;
-import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
 import dsqlsim.report.FaultResult;
@@ -12,13 +11,13 @@ import dsqlsim.report.FaultResult.FaultWindow;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.scenario.OfferedLoad;
+import dsqlsim.scenario.UnstatedTime;
 import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.Doubt;
 import dsqlsim.vocabulary.EventTypes;
 import dsqlsim.vocabulary.LimitKind;
 import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.vocabulary.WarningKind;
-import dsqlsim.workload.ApplicationSpec.SwitchKind;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,12 +27,7 @@ import java.util.Optional;
 
 /** Finds the faults with a real outage that the run omits. If that outage overlaps the measured one, only the longer of the two counts. */
 record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
-    private static final String DETECTION = "aurora.failover-detect";
     private static final String SNAPSHOT_AGE = "storage.snapshot-age";
-    private static final String TTL = "routing.dns-ttl";
-
-    /** Health checks that take longer than the TTL this often already decide a verdict. */
-    private static final double SLOW_CHECKS_SHARE = 0.05;
 
     /** A limit that equals the omitted outage is met, however the two figures are rounded. */
     private static final double ROUNDING_SECONDS = 1e-6;
@@ -130,20 +124,10 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
                 .reduce(fault.at(), Math::max);
     }
 
-    /** RDS replicates each write synchronously until it has detected the loss. That time is unpublished. */
     private List<Doubt> standbyStall(FaultResult fault) {
-        Settings settings = run.stated().settings().remembering();
-        if (!settings.stated(DETECTION)) {
-            settings = settings.with(
-                    DETECTION, Ledger.find(DETECTION).orElseThrow().high());
-        }
-        double seconds = settings.nanos(DETECTION) / 1e9;
-        Doubt doubt = Doubt.of(
-                WarningKind.OMITTED_BEHAVIOUR,
-                "after '" + fault.id() + "', real commits can wait for the lost standby for up to "
-                        + Figures.duration(seconds) + ", which this run omits",
-                "measure that stall, and state it as " + DETECTION);
-        return ofOutage(doubt, fault, seconds, run.stated().workloads(), 1);
+        return UnstatedTime.STANDBY_STALL.isMissingFrom(run.stated())
+                ? ofOutage(UnstatedTime.STANDBY_STALL, fault, run.stated().workloads(), 1)
+                : List.of();
     }
 
     private boolean losesApplicationZone(FaultResult fault) {
@@ -154,36 +138,27 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
                                 && (each.action() instanceof Outage || each.action() instanceof Partition));
     }
 
-    /** An accelerator has fixed addresses. Behind DNS, the users of one zone in three hold the address of the lost node. */
+    /** The users of one zone in three hold the address of the lost node. */
     private List<Doubt> cachedBalancer(FaultResult fault) {
         List<WorkloadSpec> caching = run.stated().workloads().stream()
-                .filter(each -> each.hosted()
-                        && each.zone() == null
-                        && each.application().switchKind() != SwitchKind.ACCELERATOR)
+                .filter(WorkloadSpec::usesBalancerNodes)
                 .toList();
-        Settings settings = run.stated().settings().remembering();
-        long ttlNanos = settings.nanos(TTL);
-        if (caching.isEmpty()
-                || settings.distribution("application.health-check").quantile(1 - SLOW_CHECKS_SHARE) >= ttlNanos) {
-            return List.of();
-        }
-        Doubt doubt = Doubt.of(
-                WarningKind.OMITTED_BEHAVIOUR,
-                "after '" + fault.id() + "', users can keep the address of the load balancer's lost node for "
-                        + Figures.duration(ttlNanos / 1e9) + ", which this run omits",
-                "if their clients try another address sooner, state that time as " + TTL);
-        return ofOutage(doubt, fault, ttlNanos / 1e9, caching, 1.0 / 3);
+        return UnstatedTime.LOST_NODE.isMissingFrom(run.stated())
+                ? ofOutage(UnstatedTime.LOST_NODE, fault, caching, 1.0 / 3)
+                : List.of();
     }
 
-    /** Limits a doubt to what an outage of some seconds could change, in which a share of some workloads' requests fails. */
+    /** Returns the doubts about an outage of an unstated length, in which a share of some workloads' requests fails. */
     private static List<Doubt> ofOutage(
-            Doubt doubt, FaultResult fault, double seconds, List<WorkloadSpec> workloads, double share) {
+            UnstatedTime time, FaultResult fault, List<WorkloadSpec> workloads, double share) {
         double lasted = Objects.requireNonNullElse(fault.healed(), Double.POSITIVE_INFINITY) - fault.at();
-        double further = Math.min(seconds, lasted) - fault.downtime().seconds() - ROUNDING_SECONDS;
+        double further =
+                Math.min(time.longestSeconds(), lasted) - fault.downtime().seconds() - ROUNDING_SECONDS;
         if (further <= 0) {
             return List.of();
         }
-        Doubt own = doubt.aboutFault(fault.id());
+        String reason = "after '" + fault.id() + "', " + time.reason() + ", which this run omits";
+        Doubt own = Doubt.of(WarningKind.OMITTED_BEHAVIOUR, reason, time.step()).aboutFault(fault.id());
         return List.of(
                 own.about(LimitKind.DOWNTIME).within(further),
                 own.about(LimitKind.AVAILABILITY).within(share * perSecond(workloads) * further));

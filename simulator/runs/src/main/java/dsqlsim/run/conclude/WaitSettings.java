@@ -53,7 +53,7 @@ record WaitSettings(
             case RETRY -> timer != null && clientTimer(true).isEmpty() ? timer : retryTimer();
             case DETECT -> timer == null ? dnsTimer(null) : timer;
             case CONNECT -> clientTimer(true).orElse(null);
-            case SYNC_STANDBY -> scenario.topology().design().selfOperated() ? standbySetting() : null;
+            case SYNC_STANDBY -> scenario.topology().design().selfOperated() ? standbySetting() : timer;
             case DEAD_CONNECTION ->
                 time.seconds() == null
                         ? runningTimer(timer)

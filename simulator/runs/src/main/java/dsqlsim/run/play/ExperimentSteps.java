@@ -265,6 +265,7 @@ final class ExperimentSteps {
             ScheduledFaults faults, DeployedSystem system, Clients clients, @Nullable Recorder recorder) {
         faults.pending().faultsChanged();
         faults.places().note();
+        system.deployment().faultsChanged();
         system.surroundings().application.faultsChanged();
         adaptPools(system.world(), clients);
         if (recorder != null) {

@@ -1,5 +1,6 @@
 package dsqlsim.run.scale;
 
+import dsqlsim.scenario.Scenario;
 import dsqlsim.txn.Plan;
 import dsqlsim.txn.RowMode;
 import dsqlsim.txn.Verb;
@@ -74,6 +75,16 @@ public final class RowContention {
         Map<Integer, double[]> claimsByRow = new HashMap<>();
         types.forEach(ofWorkload -> ofWorkload.forEach(each -> addClaims(each, claimsByRow)));
         types.forEach(ofWorkload -> ofWorkload.forEach(each -> meet(each, claimsByRow, readsConflict, keyspace)));
+    }
+
+    /** Returns the claims per second that other transactions make on the rows of one transaction, for the most contended type. */
+    public static double mostClaimsPerSecond(Scenario scenario) {
+        boolean readsConflict = scenario.isolation() == Scenario.Isolation.SERIALIZABLE;
+        return new RowContention(scenario.workloads(), readsConflict)
+                .types.stream()
+                        .flatMap(List::stream)
+                        .mapToDouble(each -> each.claimsPerSecond)
+                        .reduce(0, Math::max);
     }
 
     /** Returns true if a type writes, locks or references rows. */

@@ -39,6 +39,12 @@ class LatencyMarginsTest {
         assertThat(withheld(TIGHT + ", " + RARE, "router.path-delay=0.01ms")).containsExactly(RARE);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"network.clients=0ms", "network.clients=0.001ms", "router.path-delay=0ms"})
+    void aDefaultOrAnImpossibleMeasurementEndsNoDoubt(String override) throws Exception {
+        assertThat(withheld(TIGHT, override)).containsExactly(TIGHT);
+    }
+
     @Test
     void largeRowsCanSlowOnlyWholeTransactionsAndCommits() throws Exception {
         String commit = "latency.commit.p50 < 50ms";

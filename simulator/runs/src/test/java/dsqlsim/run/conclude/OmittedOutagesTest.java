@@ -26,6 +26,11 @@ class OmittedOutagesTest {
             zone-outage: us-east-1b           | 30s | expect=[availability > 99%]            | UNKNOWN
             zone-outage: us-east-1b           | 30s | expect=[lost == 0]                     | MET
             zone-outage: us-east-1b           | 10s | aurora.failover-detect=8s              | MET
+            zone-outage: us-east-1b           | 10s | aurora.failover-detect=assumed 8s      | UNKNOWN
+            crash: {role: reader}             | 5s  | aurora.failover-detect=8s              | MISSED
+            pause: {role: reader}             | 5s  | aurora.failover-detect=8s              | MISSED
+            for: 2s, pause: {role: reader}    | 5s  | aurora.failover-detect=25s             | MET
+            zone-outage: us-east-1c           | 1s  | aurora.failover-detect=25s             | MET
             zone-outage: us-east-1b           | 1s  | workload.app.transactions={reads: 1}   | MET
             zone-outage: us-east-1b           | 1s  | topology.architecture=aurora-multi-az  | MET
             zone-outage: us-east-1c           | 1s  | seed=1                                 | MET
@@ -51,7 +56,11 @@ class OmittedOutagesTest {
             zone-outage: us-east-1c                      | 55s | seed=1                                                            | UNKNOWN
             zone-outage: us-east-1c                      | 5s  | seed=1                                                            | MISSED
             zone-outage: us-east-1c                      | 60s | seed=1                                                            | MET
-            zone-outage: us-east-1c                      | 30s | routing.dns-ttl=20s                                               | MET
+            zone-outage: us-east-1c                      | 30s | routing.dns-ttl=20s                                               | UNKNOWN
+            zone-outage: us-east-1c                      | 30s | application.lost-node-time=0s                                     | UNKNOWN
+            zone-outage: us-east-1c                      | 30s | application.lost-node-time=assumed 20s                            | UNKNOWN
+            partition: {isolate: [us-east-1c]}           | 20s | application.lost-node-time=25s                                    | MISSED
+            crash: {role: application, zone: us-east-1c} | 20s | application.lost-node-time=25s                                    | MET
             zone-outage: us-east-1c                      | 30s | workload.app.application={standby: us-east-2, switch: accelerator} | MET
             for: 20s, zone-outage: us-east-1c            | 30s | seed=1                                                            | MET
             crash: {role: application, zone: us-east-1c} | 30s | seed=1                                                            | MET

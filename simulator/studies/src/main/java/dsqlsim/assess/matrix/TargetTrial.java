@@ -1,6 +1,7 @@
 package dsqlsim.assess.matrix;
 
 import dsqlsim.evidence.CaseEvidence;
+import dsqlsim.evidence.FailureOutcome;
 import dsqlsim.evidence.ShareTest.CauseKind;
 import dsqlsim.evidence.ShareTest.ShareVerdict;
 import dsqlsim.report.AssessmentResult.FailureEffect;
@@ -56,14 +57,19 @@ public record TargetTrial(
                 .mapToDouble(each -> each.harm().secondsAtRisk())
                 .reduce(0, Math::max);
         CellMeasurement measured = shown.measured;
+        RunShare share = tested.share();
+        boolean unknown = tested.verdict() == Verdict.UNKNOWN;
+        if (unknown && share.reason() != null && !share.marginal() && place.losesUnplacedClients()) {
+            String reasons = share.reason() + FailureOutcome.ALSO + EffectDetail.UNPLACED
+                    + "; state 'application' for each workload";
+            share = new RunShare(share.runs(), share.met(), share.required(), reasons);
+        }
         if (measured.effect() != null) {
-            boolean unknown = tested.verdict() == Verdict.UNKNOWN;
             measured = measured.ofTarget(
                     unknown ? Verdict.UNKNOWN : measured.verdict(),
                     measured.effect().rpo() == null ? null : (Double) mostAtRisk,
-                    unknown ? tested.share().reason() : measured.effect().unknown());
+                    unknown ? share.reason() : measured.effect().unknown());
         }
-        RunShare share = tested.share();
         if (tested.verdict() == Verdict.MET && anyMet && place.losesUnplacedClients()) {
             measured = measured.withoutPlace();
             share = new RunShare(share.runs(), share.met(), share.required(), EffectDetail.UNPLACED);

@@ -142,6 +142,10 @@ public record FindingCause(String kind, String title) {
             sentences.add("The RPO objective is " + Figures.duration(trial.row().rpoSeconds()) + ".");
             return String.join(" ", sentences);
         }
+        if (worst.isUnverified()) {
+            sentences.add(Words.capitalized(worst.effect().unknown()) + ".");
+            return String.join(" ", sentences);
+        }
         // Only the run without failures gives figures of normal operation.
         sentences.add(worst.evidence()
                 .outage()

@@ -64,6 +64,7 @@ final class ServiceGenerator {
         Map<String, Object> settings = draft.block("settings");
         settings.put("application.health-check", random.pick("zone check", "0ms", "uniform(100ms, 600ms)"));
         settings.put("application.zonal-shift", random.pick("zonal-shift", "never", "500ms"));
+        settings.put("application.lost-node-time", random.pick("lost node", "0ms", "400ms"));
         settings.put("application.keep-alive", random.pick("keep-alive", "0ms", "500ms"));
         settings.putIfAbsent("routing.dns-ttl", random.pick("ttl", "100ms", "500ms"));
         settings.putIfAbsent("route53.interval", "300ms");
