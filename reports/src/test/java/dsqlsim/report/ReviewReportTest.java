@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.render.text.TerminalReport;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
+import dsqlsim.report.AssessmentResult.AssessmentFinding;
 import dsqlsim.report.AssessmentResult.ClientGroup;
 import dsqlsim.report.AssessmentResult.DecidingFact;
 import dsqlsim.report.AssessmentResult.DesignPart;
@@ -15,12 +16,19 @@ import dsqlsim.report.AssessmentResult.StatedKey;
 import dsqlsim.report.EffectDetail.RareMiss;
 import dsqlsim.report.EffectDetail.RunExtremes;
 import dsqlsim.report.EffectDetail.TransactionToll;
+import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.ReviewResult.ReviewedDesign;
 import dsqlsim.report.RiskResult.BoundedFigure;
 import dsqlsim.report.RiskResult.FailureSource;
 import dsqlsim.report.RunResult.ScenarioSource;
+import dsqlsim.report.SettledState.SettledStatus;
+import dsqlsim.report.SettledState.StateChange;
+import dsqlsim.report.SettledState.StateFigures;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +46,11 @@ class ReviewReportTest {
         boolean retriesInDoubt;
         boolean overwrites;
         long duplicates;
+        long inDoubt = 2;
+        Map<String, Double> parts = Map.of();
+        Double database;
+        SettledState settled;
+        List<AssessmentFinding> findings = new ArrayList<>();
         RunExtremes extremes;
         List<String> assumed = List.of();
         List<FailureSource> rates = List.of();
@@ -58,12 +71,20 @@ class ReviewReportTest {
             this.cost = cost;
         }
 
+        /** Gives the row a finding whose outage waited for a setting. */
+        void waitsFor(String title, String phase, String setting) {
+            findings.add(new AssessmentFinding(
+                    1, ARCHITECTURE, List.of(failure), "rto", "unconfirmed", title, title + ". Case.", target,
+                    result().cells().getFirst().effect(), List.of(), null, null, new DecidingWait(phase, null, setting, "60s")));
+        }
+
         AssessmentResult result() {
-            TransactionToll toll = new TransactionToll(10L, 0L, 2, duplicates);
+            TransactionToll toll = new TransactionToll(10L, 0L, inDoubt, duplicates);
+            ServiceRecovery both = database == null ? null : new ServiceRecovery(List.of(), 55.0, database, null, null);
             EffectDetail detail =
-                    new EffectDetail(false, null, null, toll, null, null, false, extremes, null, null, null, null);
+                    new EffectDetail(false, both, null, toll, null, null, false, extremes, null, null, settled, null);
             FailureEffect effect = new FailureEffect(
-                    55.0, 55.0, null, 200, 0.0, Map.of(), null, new ServiceCurve(0, 1, List.of(1.0)), detail);
+                    55.0, 55.0, null, 200, 0.0, parts, null, new ServiceCurve(0, 1, List.of(1.0)), detail);
             MatrixCell cell = new MatrixCell(
                     failure,
                     ARCHITECTURE,
@@ -119,13 +140,13 @@ class ReviewReportTest {
                     verdict == null ? List.of() : List.of(new StatedObjective("zone", 60.0, 0.0)),
                     List.of(system),
                     region == null ? List.of(cell) : List.of(cell, region),
-                    List.of(),
+                    findings,
                     null,
                     List.of(),
                     List.of(),
                     List.of(),
                     2,
-                    "",
+                    "dsqlsim assess design.yaml --seed 1 --rto 1m --only region,zone --until advice --risk",
                     List.of(),
                     List.of(),
                     null,
@@ -316,17 +337,159 @@ class ReviewReportTest {
 
     @Test
     void theFirstPageNamesTheRegionsOfThePrices() {
-        assertSays(review(today, cheap), "Costs are list prices of us-east-1, and");
+        assertSays(review(today, cheap), "The cost of each design uses list prices of us-east-1.");
         assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("different regions"));
         cheap.priceRegion = "eu-west-1";
         costly.priceRegion = null;
+        costly.instances = "2 machines";
 
         assertSays(
                 review(today, cheap, costly),
                 "list prices of different regions: us-east-1 and eu-west-1.",
                 "us-east-1 prices",
                 "eu-west-1 prices",
-                "stated price");
+                "stated prices",
+                "The cost of 'cheap' uses list prices of eu-west-1. The cost of 'costly' uses prices from the file.");
+    }
+
+    private static Map<String, Double> phases(double detect, double dns) {
+        Map<String, Double> parts = new LinkedHashMap<>();
+        parts.put("detect", detect);
+        parts.put("dns", dns);
+        return parts;
+    }
+
+    private static String page(Candidate... designs) {
+        return AssessmentReport.html(review(designs), List.of()).replace('\u00a0', ' ');
+    }
+
+    /** Returns the numbers in the styles of a picture's marks of one class, in percent of the track. */
+    private static List<String> marks(String page, String style) {
+        return Pattern.compile("<i class=\"" + style + "\" style=\"([^\"]*)\"")
+                .matcher(page)
+                .results()
+                .map(each -> each.group(1).replaceAll("[a-z:%]", ""))
+                .toList();
+    }
+
+    @Test
+    void aPictureBelowTheTableDividesEachDowntimeIntoItsPhases() {
+        today.parts = phases(15, 40);
+        today.extremes = new RunExtremes(120.0, 0.0, 2, 2, Extent.of(120, true), null);
+        cheap.parts = phases(30, 25);
+        cheap.database = 30.0;
+        String page = page(today, cheap);
+        assertThat(page).containsOnlyOnce("<figure>").containsPattern("</table></div>\\s*<figure>");
+        // The longest downtime, 120 s, takes 88 % of the track.
+        assertThat(marks(page, "part p0")).containsExactly("0.0;11.0", "0.0;22.0");
+        assertThat(marks(page, "part p1")).containsExactly("11.0;29.3", "22.0;18.3");
+        assertThat(marks(page, "part p7")).containsExactly("40.3;47.7");
+        assertThat(marks(page, "limit")).containsExactly("44.0", "44.0");
+        assertThat(marks(page, "database")).containsExactly("22.0");
+        assertThat(plain(page))
+                .containsSubsequence(
+                        "RTO objective 60 s",
+                        "FAIL 2 min detection 15 s DNS update 40 s longer in another run 65 s",
+                        "PASS 55 s detection 30 s DNS update 25 s database back in 30 s");
+        assertThat(formats(review(today, cheap)).subList(1, 3))
+                .allSatisfy(each -> assertThat(each).containsSubsequence("Downtime by phase", "15 s detection"));
+    }
+
+    @Test
+    void anOutageWithoutAnEndHasAnOpenBar() {
+        today.region = regionLost(Verdict.MISSED, false, 0);
+        String page = page(today, cheap);
+        assertThat(marks(page, "open")).containsExactly("0.0;100.0");
+        assertThat(plain(page))
+                .containsSubsequence(
+                        "Region lost: downtime by phase", "No second region has the database", "cheap not tested");
+    }
+
+    @Test
+    void aCellShowsTheDatabaseAloneIfThatIsMuchShorter() {
+        today.database = 50.0;
+        cheap.database = 30.0;
+        costly.database = 0.0;
+        assertSays(review(today, cheap, costly), "database down 30 s", "database stayed up");
+        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("database down 50 s"));
+    }
+
+    @Test
+    void eachCellLinksToItsEvidence() {
+        cheap.parts = phases(5, 50);
+        today.region = regionLost(Verdict.MISSED, true, 0);
+        today.failure = "it's mine";
+        String page = page(today, cheap);
+        assertThat(Pattern.compile("href=\"#(evidence-[^\"]*)").matcher(page).results())
+                .hasSize(3)
+                .allSatisfy(each -> assertThat(page).containsOnlyOnce("id=\"" + each.group(1) + "\""));
+        assertThat(plain(page))
+                .contains("--rto 1m --only 'it'''s mine' --until matrix")
+                .containsSubsequence(
+                        "Zone lost: PASS, 55 s. Worst target: eu-west-1a lost; met in 2 of 2 runs.",
+                        "clients follow stale DNS answers",
+                        "Unstated values: DNS TTL (60 s, routing.dns-ttl).",
+                        "dsqlsim assess design.yaml --seed 1 --rto 1m --only zone --until matrix ");
+    }
+
+    @Test
+    void aFailNamesTheUnstatedValueOnWhichItRests() {
+        today.assumed = List.of("DNS TTL (60 s): passes a screening at 1 s");
+        assertSays(
+                review(today, cheap),
+                "Recommended: cheap",
+                "The FAIL of 'today' in 'Zone lost' rests on the unstated DNS TTL (60 s, routing.dns-ttl).",
+                "FAIL 55 s",
+                "rests on the unstated");
+        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("Every design"));
+    }
+
+    @Test
+    void theHeadlineBeginsWithACauseThatFailsEveryDesign() {
+        Candidate other = new Candidate("other", Verdict.MISSED, 500);
+        Candidate slow = new Candidate("slow", Verdict.MISSED, 500);
+        today.waitsFor("Clients follow stale DNS answers", "dns", "routing.dns-ttl");
+        other.waitsFor("The TTL is too long", "dns", "routing.dns-ttl");
+        slow.waitsFor("The recovery waits for an operator", "decide", "compare.decision-time");
+        assertThat(AssessmentReport.summary(review(today, other)).head().answer())
+                .startsWith("Every design misses 'Zone lost': clients follow stale DNS answers. No design");
+        today.assumed = List.of("DNS TTL (60 s): passes a screening at 1 s");
+        assertSays(
+                review(today, other),
+                "Every design misses 'Zone lost' because of the assumed DNS TTL (60 s).",
+                "No design is recommended.",
+                "State the real value as routing.dns-ttl");
+        assertThat(AssessmentReport.summary(review(today, other, slow)).head().answer())
+                .startsWith("No design is recommended.");
+    }
+
+    private static SettledState commits(double before, double after) {
+        StateFigures figures = new StateFigures(100, 0.0, before, before, 1.0, 1.0);
+        StateChange change = new StateChange("app", 10, figures, figures, new CommitMeans(before, after));
+        return new SettledState(SettledStatus.SETTLED, 60, 120, List.of(change));
+    }
+
+    @Test
+    void theTableHasTheCommitLatencyAfterALossIfItChanges() {
+        today.settled = commits(0.002, 0.0023);
+        cheap.settled = commits(0.02, 0.021);
+        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("Commit latency mean"));
+        cheap.settled = commits(0.02, 0.0685);
+        assertSays(review(today, cheap), "Commit latency mean", "2 ms / 2.3 ms", "20 ms / 68.5 ms");
+    }
+
+    @Test
+    void manyCommitsInDoubtAreACondition() {
+        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("It leaves"));
+        cheap.inDoubt = 40;
+        assertSays(review(today, cheap), "Conditions", "It leaves 40 commits in doubt in 'Zone lost'.", "Abort rate");
+    }
+
+    @Test
+    void aSettingThatAnArchitectureLacksGetsADash() {
+        today.keys = List.of(new StatedKey(null, "aurora.driver", "proxy"), new StatedKey(null, "journal.quorum", "3"));
+        assertThat(AssessmentReport.markdown(review(today, cheap), List.of()))
+                .contains("| aurora.driver | proxy | not stated |", "| journal.quorum | 3 | - |");
     }
 
     @Test

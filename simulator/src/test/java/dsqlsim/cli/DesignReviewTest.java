@@ -99,6 +99,39 @@ class DesignReviewTest {
     }
 
     @Test
+    void thePicturesTakeNoFurtherRun() throws IOException {
+        assertThat(assess("@slow.yaml --only instance --until matrix --quiet --json @slow.json")).isEqualTo(1);
+        assertThat(assess("@fast.yaml --only instance --until matrix --quiet --json @fast.json")).isZero();
+        assertThat(assess(REVIEW)).isEqualTo(1);
+        assertThat(folder.resolve("out/review.html"))
+                .content()
+                .containsSubsequence("Server lost: downtime by phase", "DNS update", "DNS update");
+        for (String design : List.of("slow", "fast")) {
+            try (Stream<Path> stored = Files.walk(folder.resolve("out/" + design + "/runs"))) {
+                assertThat(stored.map(each -> each.getFileName().toString()))
+                        .filteredOn(each -> each.endsWith(".json") && !each.equals("finished.json"))
+                        .hasSize(json(design + ".json").get("runs").asInt());
+            }
+        }
+    }
+
+    /** Each design recovers in time, but the default health check of the load balancer takes 35 to 65 s. */
+    @Test
+    void anAssumptionThatFailsEveryDesignOpensTheHeadline() throws IOException {
+        String hosted = SYSTEM.replace("external", "{standby: none}")
+                .replace("3/s", "6/s")
+                .replace("infrastructure: {rto: 60s", "zone: {rto: 34s");
+        Files.writeString(folder.resolve("slow.yaml"), hosted.replace("dns-update: 5s", "dns-update: 6s"));
+        Files.writeString(folder.resolve("fast.yaml"), hosted);
+        assertThat(assess("@slow.yaml @fast.yaml --only zone")).as(errors).isEqualTo(1);
+        assertThat(printed.replaceAll("\\s+", " "))
+                .containsSubsequence(
+                        "Every design misses 'Zone lost' because of the assumed load balancer's detection (35 s to 65 s).",
+                        "State the real value as application.health-check",
+                        "database down");
+    }
+
+    @Test
     void anEditRunsOneDesignAgainAndDeletesNothing() throws IOException {
         assertThat(assess(REVIEW)).isEqualTo(1);
         String first = Files.readString(folder.resolve("out/review.json"));

@@ -3,6 +3,7 @@ package dsqlsim.render.assessment;
 import dsqlsim.render.narrative.FailureTitles;
 import dsqlsim.report.AssessmentAdvice.RemedyOption;
 import dsqlsim.report.AssessmentResult;
+import dsqlsim.report.AssessmentResult.DecidingFact;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.ParameterMargin;
@@ -482,7 +483,21 @@ public final class AssessmentWords {
                 : "for " + text(downtime);
     }
 
-    private static String back(Double seconds) {
+    /** Returns the downtime of the database without its application; empty if it is unknown, has no end, or is all that was measured. */
+    static Optional<Double> databaseDowntime(MatrixCell cell) {
+        return Optional.ofNullable(cell.effect())
+                .map(FailureEffect::detail)
+                .filter(each -> each.failback() == null)
+                .map(EffectDetail::application)
+                .map(ServiceRecovery::database);
+    }
+
+    /** Returns a fact with its value and its setting, such as {@code DNS TTL (60 s, routing.dns-ttl)}. */
+    static String fact(DecidingFact fact) {
+        return fact.name() + " (" + fact.value() + (fact.setting() == null ? "" : ", " + fact.setting()) + ")";
+    }
+
+    static String back(Double seconds) {
         return seconds == null ? "not fully back" : seconds == 0 ? "not interrupted" : "back in " + time(seconds);
     }
 

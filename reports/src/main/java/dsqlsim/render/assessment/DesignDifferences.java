@@ -1,5 +1,6 @@
 package dsqlsim.render.assessment;
 
+import dsqlsim.ledger.SettingScope;
 import dsqlsim.render.assessment.ReviewTable.DesignRow;
 import dsqlsim.render.document.ComposedReport.ReportText;
 import dsqlsim.render.document.ReportTable;
@@ -8,8 +9,8 @@ import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.ClientGroup;
 import dsqlsim.report.AssessmentResult.DesignPart;
 import dsqlsim.report.AssessmentResult.StatedKey;
+import dsqlsim.text.Figures;
 import dsqlsim.words.ArchitectureNames;
-import dsqlsim.words.Tone;
 import dsqlsim.words.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,19 +75,15 @@ final class DesignDifferences {
                         .distinct()
                         .count()
                 > 1) {
-            rows.add(new DesignRow(new ReportText(title), each -> cell(entries.apply(each.system()))));
+            rows.add(new DesignRow(new ReportText(title), each -> cell(title, each.system(), entries.apply(each.system()))));
         }
     }
 
-    private ReportText cell(List<String> entries) {
-        if (oneLine || entries.isEmpty()) {
-            return new ReportText(entries.isEmpty() ? "not stated" : String.join("; ", entries));
-        }
-        ReportText lines = new ReportText(entries.get(0));
-        for (String each : entries.subList(1, entries.size())) {
-            lines = lines.then(Tone.SOFT, each);
-        }
-        return lines;
+    /** A setting that the architecture lacks gets a dash. */
+    private ReportText cell(String title, AssessedArchitecture system, List<String> entries) {
+        return entries.isEmpty()
+                ? new ReportText(SettingScope.isForeign(title, system.name()) ? Figures.NONE : "not stated")
+                : ReviewTable.entries(entries, oneLine);
     }
 
     /** Names the workloads only if they differ from each other. */

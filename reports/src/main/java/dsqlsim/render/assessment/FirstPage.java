@@ -224,6 +224,10 @@ final class FirstPage {
 
     /** Returns a warning if a transaction type often fails without any fault. */
     private Optional<ReportText> normalFailures() {
+        boolean served = column.stream()
+                .anyMatch(each -> each.verdict() == Verdict.MET
+                        && AssessmentWords.stated(result, each).map(StatedObjective::rto).isPresent());
+        String consequence = served ? "" : " A load that misses 'served' there passes no RTO objective.";
         return system.transactions().stream()
                 .filter(each -> each.failed() != null && each.failed() > OFTEN)
                 .max(Comparator.comparing(TransactionType::failed))
@@ -232,7 +236,7 @@ final class FirstPage {
                                 .then(
                                         Tone.PLAIN,
                                         Figures.share(each.failed()) + " of the '" + each.name()
-                                                + "' transactions fail even in normal operation. A load that misses 'served' there passes no RTO objective."));
+                                                + "' transactions fail even in normal operation." + consequence));
     }
 
     /** Returns the assumptions that can change a verdict. */

@@ -114,7 +114,7 @@ final class MatrixSections {
                                         ? unmeasured(each.effect().downtime())
                                         : AssessmentWords.about(toll.failed())))
                 .figure(
-                        "Lost, at most",
+                        "Lost commits, at most",
                         each -> count(
                                 each,
                                 toll -> toll.lost() != null
@@ -123,7 +123,7 @@ final class MatrixSections {
                                                 ? "all"
                                                 : unmeasured(each.effect().dataLoss())))
                 .figure(
-                        "In doubt",
+                        "Commits in doubt",
                         each -> count(
                                 each,
                                 toll -> AssessmentWords.about(toll.inDoubt()) + (isDoubtOpen(toll) ? " or more" : "")));

@@ -27,6 +27,9 @@ import java.util.stream.Stream;
 
 /** The opening of a review: the recommendation, its price and its conditions. */
 final class ReviewAnswer {
+    /** Any failover can leave a few commits in doubt. From this count on, checking them by hand is impractical. */
+    private static final long MANY_IN_DOUBT = 10;
+
     private final List<ReviewColumn> columns;
     private final ReviewColumn present;
     private final Optional<ReviewColumn> recommended;
@@ -44,7 +47,9 @@ final class ReviewAnswer {
         String failures = omitted == 0
                 ? Figures.counted(assessed, "failure")
                 : assessed + " of " + (assessed + omitted) + " failures";
+        Optional<SharedMiss> shared = SharedMiss.of(columns);
         List<String> summary = new ArrayList<>();
+        shared.ifPresent(each -> summary.add(each.step()));
         recommended.filter(each -> !each.equals(present)).ifPresent(each -> summary.add(price(each.system())));
         Map<String, Integer> sizes = new LinkedHashMap<>();
         columns.forEach(each -> sizes.put(each.quoted(), each.system().assumedProcessors()));
@@ -76,7 +81,8 @@ final class ReviewAnswer {
                         ? Tone.UNSURE
                         : with(Verdict.MISSED).isEmpty() ? Tone.PLAIN : Tone.BAD;
         return new ReportHead(
-                recommended.map(this::recommendation).orElseGet(this::noRecommendation),
+                shared.map(each -> each.headline() + " ").orElse("")
+                        + recommended.map(this::recommendation).orElseGet(this::noRecommendation),
                 tone,
                 "",
                 "Design review of " + first.scenario().name() + ": " + columns.size() + " designs, " + failures
@@ -251,9 +257,32 @@ final class ReviewAnswer {
                 : "Compared with " + present.quoted() + ", " + String.join(", and ", clauses) + ".";
     }
 
-    /** Returns the further conditions of the recommendation, a sentence each; none without a recommendation. */
+    /** Returns the further conditions of the recommendation, and the unstated values behind each FAIL, a sentence each. */
     List<String> conditions() {
-        return recommended.map(this::conditions).orElse(List.of());
+        List<String> sentences = new ArrayList<>(recommended.map(this::conditions).orElse(List.of()));
+        for (String row : ReviewColumn.rows(columns)) {
+            Map<List<String>, List<ReviewColumn>> byFacts = new LinkedHashMap<>();
+            for (ReviewColumn column : columns) {
+                column.cell(row)
+                        .filter(each -> each.verdict() == Verdict.MISSED)
+                        .map(each -> column.decidingFacts(each).stream().map(AssessmentWords::fact).toList())
+                        .filter(facts -> !facts.isEmpty())
+                        .ifPresent(facts -> byFacts.computeIfAbsent(facts, _ -> new ArrayList<>()).add(column));
+            }
+            byFacts.forEach((facts, some) -> sentences.add("The FAIL of " + names(some) + " in '" + row
+                    + "' rests on the unstated " + AssessmentWords.units(Words.listed(facts))
+                    + ". Other plausible values pass a first test."));
+        }
+        return sentences;
+    }
+
+    /** Returns a sentence on the failure in which a design has the most commits in doubt; empty unless they are many. */
+    private static Optional<String> commitsInDoubt(ReviewColumn column) {
+        return column.cells().stream()
+                .filter(each -> MatrixSections.toll(each) != null && MatrixSections.toll(each).inDoubt() >= MANY_IN_DOUBT)
+                .max(Comparator.comparingLong(each -> MatrixSections.toll(each).inDoubt()))
+                .map(each -> "It leaves " + Figures.count(MatrixSections.toll(each).inDoubt()) + " commits in doubt in '"
+                        + column.title(each) + "'. The application must find out which of them took effect.");
     }
 
     private List<String> conditions(ReviewColumn chosen) {
@@ -262,6 +291,7 @@ final class ReviewAnswer {
         if (system.canCommitTwice()) {
             sentences.add("Its clients retry commits in doubt, so every transaction must be idempotent.");
         }
+        commitsInDoubt(chosen).ifPresent(sentences::add);
         if (system.overwritesUpdates()) {
             sentences.add(
                     "Concurrent updates can overwrite each other, so the application must tolerate lost updates.");
@@ -329,12 +359,9 @@ final class ReviewAnswer {
 
     /** Returns the facts and timers on which a pass depends, each with its value and its setting. */
     private static List<String> assumedValues(ReviewColumn column) {
-        Stream<String> facts = column.system().facts().stream()
-                .filter(fact -> column.cells().stream()
-                        .flatMap(each -> each.assumed().stream())
-                        .anyMatch(each -> each.startsWith(fact.name() + " (" + fact.value() + ")")))
-                .map(each -> each.name() + " (" + each.value() + (each.setting() == null ? "" : ", " + each.setting())
-                        + ")");
+        Stream<String> facts = column.cells().stream()
+                .flatMap(each -> column.decidingFacts(each).stream())
+                .map(AssessmentWords::fact);
         Stream<String> timers = column.result().margins().stream()
                 .filter(ParameterMargin::insidePlausibleRange)
                 .filter(margin -> column.cells().stream()

@@ -4,7 +4,10 @@ import dsqlsim.render.narrative.DatabaseName;
 import dsqlsim.render.narrative.FailureTitles;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
+import dsqlsim.report.AssessmentResult.AssessmentFinding;
+import dsqlsim.report.AssessmentResult.DecidingFact;
 import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.CostEstimate;
 import dsqlsim.report.ReviewResult;
 import dsqlsim.words.FailureNames;
 import java.util.ArrayList;
@@ -51,10 +54,14 @@ record ReviewColumn(String name, String folder, AssessmentResult result, Assesse
         return titles;
     }
 
+    /** Returns the cells of the designs that have a row. */
+    static List<MatrixCell> cells(List<ReviewColumn> columns, String title) {
+        return columns.stream().flatMap(each -> each.cell(title).stream()).toList();
+    }
+
     /** Returns true if the files give the id of a row to different faults. */
     static boolean differ(List<ReviewColumn> columns, String title) {
-        return columns.stream()
-                        .flatMap(column -> column.cell(title).stream())
+        return cells(columns, title).stream()
                         .filter(each -> !title.equals(FailureNames.of(each.failure())) || title.equals(each.failure()))
                         .map(MatrixCell::target)
                         .distinct()
@@ -69,6 +76,13 @@ record ReviewColumn(String name, String folder, AssessmentResult result, Assesse
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the sources of the design's prices, that of the largest item first. A result of 0.12.0 records none. */
+    List<String> priceSources() {
+        return system.priceRegion() != null
+                ? List.of(system.priceRegion())
+                : system.billedInstances() == null ? List.of() : List.of(CostEstimate.STATED);
     }
 
     /** Returns the name for use within a sentence. */
@@ -93,6 +107,31 @@ record ReviewColumn(String name, String folder, AssessmentResult result, Assesse
     /** Returns true if the design has a verdict in a row. */
     boolean isJudged(String title) {
         return cell(title).filter(each -> each.verdict() != null).isPresent();
+    }
+
+    List<AssessmentFinding> findings() {
+        return result.findingsOf(system.name());
+    }
+
+    List<AssessmentFinding> findings(MatrixCell cell) {
+        return findings().stream()
+                .filter(each -> each.failures().contains(cell.failure()))
+                .toList();
+    }
+
+    /** Returns the facts that entered the outage or the data loss of a cell. */
+    List<DecidingFact> facts(MatrixCell cell) {
+        return system.facts().stream()
+                .filter(each -> each.failures().contains(cell.failure()))
+                .toList();
+    }
+
+    /** Returns the unstated facts of a cell whose other plausible values reverse its verdict. */
+    List<DecidingFact> decidingFacts(MatrixCell cell) {
+        return facts(cell).stream()
+                .filter(fact ->
+                        cell.assumed().stream().anyMatch(each -> each.startsWith(fact.name() + " (" + fact.value() + ")")))
+                .toList();
     }
 
     Optional<MatrixCell> cell(String title) {

@@ -12,6 +12,7 @@ import dsqlsim.render.document.TableOf;
 import dsqlsim.render.summary.SharedLines;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.CostEstimate;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.ReviewResult;
 import dsqlsim.report.SummaryLine;
@@ -70,6 +71,9 @@ public final class ReviewSections {
                         .map(each -> new ReportText(Tone.STRONG, each.sentence()))
                         .toList()));
         sections.addAll(List.of(conditions(), comparison(!page)));
+        if (!page) {
+            sections.add(phases(true));
+        }
         sections.add(FirstPage.titleBlock(
                 columns.stream()
                         .filter(ReviewColumn::isOwn)
@@ -78,14 +82,16 @@ public final class ReviewSections {
                 List.of()));
         sections.addAll(List.of(differences(!page), designs()));
         sections.addAll(advice);
-        sections.add(inputs().collapsed());
+        Section evidence = new CellEvidence(columns).section();
+        // The table links to the evidence, and a link cannot open a folded section in every browser.
+        sections.addAll(List.of(page ? evidence : evidence.collapsed(), inputs().collapsed()));
         folded.forEach(each -> sections.add(each.collapsed()));
         return new ComposedReport(answer.head(), sections);
     }
 
     ComposedReport summary(List<Section> advice, String reproduce) {
         Section differences = differences(false);
-        List<Section> sections = new ArrayList<>(List.of(conditions(), comparison(false)));
+        List<Section> sections = new ArrayList<>(List.of(conditions(), comparison(false), phases(false)));
         sections.add(differences.blocks().get(0).isEmpty() ? inputs() : differences);
         sections.add(designs());
         sections.addAll(advice);
@@ -99,13 +105,11 @@ public final class ReviewSections {
     }
 
     private Section comparison(boolean oneLine) {
-        List<String> priced = ReviewColumn.priceRegions(columns);
         List<String> notes = new ArrayList<>(List.of(
                 "Each failure has its downtime (RTO) and its data loss (RPO). A PASS shows the worst run that met the"
                         + " objective. A FAIL can rest on two runs, so it may also miss its other limit.",
-                "Aborts and counts are those of the worst failure. Latency is measured in normal operation.",
-                "Costs are list prices" + (priced.isEmpty() ? "" : " of " + Words.listed(priced))
-                        + ", and omit the application, its standby and the migration."));
+                "The abort rate and each count are the highest of any failure. Latency is measured in normal operation, unless its row names a failure.",
+                prices() + "Costs omit the application, its standby and the migration."));
         if (columns.stream().anyMatch(each -> MatrixLines.isScaled(each.cells()))) {
             notes.add("Some figures come from a scale model with a smaller load; --full simulates the real one.");
         }
@@ -115,11 +119,32 @@ public final class ReviewSections {
                             .map(each -> "'" + each + "'")
                             .toList()) + ".");
         }
-        List<ReportBlock> blocks = new ArrayList<>(
-                List.of(ReviewTable.of(columns, oneLine), new ReportText(Tone.SOFT, String.join(" ", notes))));
+        List<ReportBlock> blocks = new ArrayList<>(List.of(ReviewTable.of(columns, oneLine)));
+        blocks.addAll(PhasePictures.of(columns));
+        blocks.add(new ReportText(Tone.SOFT, String.join(" ", notes)));
         blocks.addAll(
                 shared(each -> AnnualDowntime.rates(each.system()).stream().toList()));
         return new Section("comparison", "", blocks);
+    }
+
+    /** Returns a sentence for each group of designs whose prices have the same sources, each followed by a space. */
+    private String prices() {
+        Map<List<String>, List<String>> groups = new LinkedHashMap<>();
+        columns.stream()
+                .filter(each -> !each.priceSources().isEmpty())
+                .forEach(each -> groups.computeIfAbsent(each.priceSources(), _ -> new ArrayList<>()).add(each.quoted()));
+        StringBuilder text = new StringBuilder();
+        groups.forEach((sources, names) -> text.append("The cost of "
+                + (names.size() == columns.size() ? "each design" : Words.listed(names)) + " uses "
+                + Words.listed(sources.stream()
+                        .map(each -> each.equals(CostEstimate.STATED) ? "prices from the file" : "list prices of " + each)
+                        .toList())
+                + ". "));
+        return text.toString();
+    }
+
+    private Section phases(boolean oneLine) {
+        return new Section("phases", "Downtime by phase", "", List.of(ReviewTable.phases(columns, oneLine)));
     }
 
     private Section differences(boolean oneLine) {
@@ -159,9 +184,7 @@ public final class ReviewSections {
                 .filter(AssessmentWords::hasRareMiss)
                 .forEach(each -> blocks.add(
                         new ReportText("'" + column.title(each) + "': " + AssessmentWords.misses(each) + ".")));
-        TableOf<MatrixCell> table = new TableOf<>(cells)
-                .name("Failure", column::title)
-                .name("Worst target and runs", AssessmentWords::details);
+        TableOf<MatrixCell> table = new TableOf<>(cells).name("Failure", column::title);
         MatrixSections.addCounts(table, cells);
         blocks.add(table.table("Transactions of " + column.name()).asRecords().only(Importance.DETAIL));
         blocks.addAll(page.assumed(AssessmentSections.ROOM).blocks());

@@ -6,16 +6,21 @@ import dsqlsim.render.document.ReportTable.CellKind;
 import dsqlsim.render.document.TableOf;
 import dsqlsim.render.summary.StateReport;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
+import dsqlsim.report.AssessmentResult.DecidingFact;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.TransactionType;
+import dsqlsim.report.CommitMeans;
 import dsqlsim.report.EffectDetail.TransactionToll;
+import dsqlsim.report.Extent;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.StatedObjective;
 import dsqlsim.report.Verdict;
 import dsqlsim.text.Figures;
 import dsqlsim.words.Tone;
+import dsqlsim.words.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +32,9 @@ import java.util.function.Function;
 final class ReviewTable {
     /** A row of a table that has a column for each design. */
     record DesignRow(ReportText title, Function<ReviewColumn, ReportText> cell) {}
+
+    /** A cell also shows the database's own downtime up to this share of the service's. */
+    private static final double DATABASE_SHARE = 0.75;
 
     private final List<ReviewColumn> columns;
     private final boolean oneLine;
@@ -49,6 +57,33 @@ final class ReviewTable {
         ReviewColumn.rows(columns).forEach(table::addFailure);
         table.addFigures();
         return sideBySide("Designs side by side", "", columns, table.rows);
+    }
+
+    /** Returns the phases of each downtime, for the formats that have no pictures. */
+    static ReportTable phases(List<ReviewColumn> columns, boolean oneLine) {
+        List<DesignRow> rows = ReviewColumn.rows(columns).stream()
+                .filter(row -> ReviewColumn.cells(columns, row).stream()
+                        .anyMatch(each -> !DowntimePhase.of(each).isEmpty()))
+                .map(row -> new DesignRow(new ReportText(row), column -> {
+                    List<String> phases = column.cell(row).map(DowntimePhase::of).orElse(List.of()).stream()
+                            .map(each -> AssessmentWords.time(each.seconds()) + " " + each.label())
+                            .toList();
+                    return entries(phases.isEmpty() ? List.of(Figures.NONE) : phases, oneLine);
+                }))
+                .toList();
+        return sideBySide("Phases", "", columns, rows);
+    }
+
+    /** Returns a cell with at least one entry. Each entry has its own line, unless they must share one. */
+    static ReportText entries(List<String> entries, boolean oneLine) {
+        if (oneLine) {
+            return new ReportText(String.join("; ", entries));
+        }
+        ReportText lines = new ReportText(entries.get(0));
+        for (String each : entries.subList(1, entries.size())) {
+            lines = lines.then(Tone.SOFT, each);
+        }
+        return lines;
     }
 
     static ReportTable sideBySide(String title, String corner, List<ReviewColumn> columns, List<DesignRow> rows) {
@@ -97,21 +132,30 @@ final class ReviewTable {
         if (withTarget) {
             further.add(cell.target());
         }
+        Extent worst = AssessmentWords.worst(effect);
+        AssessmentWords.databaseDowntime(cell)
+                .filter(each -> worst.is(ExtentKind.UNTIL_REPAIR) || each < DATABASE_SHARE * worst.seconds())
+                .ifPresent(each -> further.add(each == 0 ? "database stayed up" : "database down " + AssessmentWords.time(each)));
         further.addAll(MatrixLines.notes(cell, false));
+        if (cell.verdict() == Verdict.MISSED) {
+            // A FAIL ends after a few misses, so its share of passing runs cannot be compared with another design's.
+            further.replaceAll(each -> each.equals(AssessmentWords.runs(cell)) ? "met in some runs" : each);
+            List<String> facts = column.decidingFacts(cell).stream().map(DecidingFact::name).toList();
+            if (!facts.isEmpty()) {
+                further.add("rests on the unstated " + Words.listed(facts));
+            }
+        }
         DrillSections.figures(column.result(), cell).ifPresent(further::add);
         if (cell.verdict() == null && hasObjective) {
             further.add("not judged");
         }
         PassStatus status = PassStatus.of(cell.verdict());
-        return lines(
-                cell.verdict() == null
-                        ? new ReportText(downtime)
-                        : new ReportText(status.tone(), status.text()).then(Tone.PLAIN, downtime),
-                further);
+        ReportText figure = ReportText.drawn(downtime, new CellEvidence(columns).link(column, cell, downtime));
+        return lines(cell.verdict() == null ? figure : new ReportText(status.tone(), status.text()).then(figure), further);
     }
 
     /** The downtime beside a FAIL can be within its limit, so the cell marks a loss that is not. */
-    private static boolean exceedsRpo(ReviewColumn column, MatrixCell cell) {
+    static boolean exceedsRpo(ReviewColumn column, MatrixCell cell) {
         Double loss = AssessmentWords.mostAtRisk(cell.effect());
         return cell.verdict() == Verdict.MISSED
                 && loss != null
@@ -136,6 +180,7 @@ final class ReviewTable {
                     each -> hazard(each.system().overwritesUpdates())));
         }
         add("Commit latency p50", each -> Figures.duration(each.system().commitP50()));
+        ReviewColumn.rows(columns).forEach(this::addLatencyAfter);
         add("Transaction p99", each -> Figures.duration(slowest(each.system())));
         if (columns.stream().anyMatch(each -> each.system().annualDowntime() != null)) {
             rows.add(new DesignRow(new ReportText("Annual downtime"), each -> annualDowntime(each.system())));
@@ -143,17 +188,37 @@ final class ReviewTable {
         rows.add(new DesignRow(new ReportText("Database cost a month"), this::cost));
     }
 
-    /** The cost ranks the designs, so it comes with the instances that it bills, and with the region of its prices if another design's differ. */
+    /** Adds the commit latency in the state after a lost zone or region, if that of some design changes. */
+    private void addLatencyAfter(String title) {
+        if (ReviewColumn.cells(columns, title).stream()
+                .flatMap(each -> CellStates.commitsAfterLoss(each).stream())
+                .anyMatch(CellStates::hasOtherLatency)) {
+            rows.add(new DesignRow(
+                    lines(new ReportText("Commit latency mean"), List.of("before/after '" + title + "'")),
+                    column -> column.cell(title)
+                            .flatMap(CellStates::commitsAfterLoss)
+                            .map(each -> latencies(column, each))
+                            .orElse(new ReportText(Figures.NONE))));
+        }
+    }
+
+    private ReportText latencies(ReviewColumn column, StateChange change) {
+        CommitMeans means = CommitMeans.orMedians(change);
+        return lines(
+                new ReportText(Figures.duration(means.before()) + " / " + Figures.duration(means.after())),
+                column.system().clients().size() > 1 ? List.of("workload '" + change.workload() + "'") : List.of());
+    }
+
+    /** The cost ranks the designs, so it comes with the instances that it bills, and with the sources of its prices if another design's differ. */
     private ReportText cost(ReviewColumn column) {
         AssessedArchitecture system = column.system();
         List<String> further = new ArrayList<>();
         if (system.billedInstances() != null) {
             further.add(system.billedInstances());
         }
-        if (system.cost() != null
-                && columns.stream()
-                        .anyMatch(each -> !Objects.equals(each.system().priceRegion(), system.priceRegion()))) {
-            further.add(system.priceRegion() == null ? "stated price" : system.priceRegion() + " prices");
+        if (!column.priceSources().isEmpty()
+                && columns.stream().anyMatch(each -> !each.priceSources().equals(column.priceSources()))) {
+            further.add(Words.listed(column.priceSources()) + " prices");
         }
         return lines(new ReportText(Figures.value(system.cost(), "USD")), further);
     }

@@ -237,8 +237,13 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
 
         /** The same, and more in another tone. */
         public ReportText then(Tone tone, String text) {
+            return then(new ReportText(tone, text));
+        }
+
+        /** Returns this text, followed by another. */
+        public ReportText then(ReportText more) {
             List<Phrase> all = new ArrayList<>(phrases);
-            all.add(new Phrase(text, tone, ""));
+            all.addAll(more.phrases);
             return new ReportText(importance, List.copyOf(all));
         }
 

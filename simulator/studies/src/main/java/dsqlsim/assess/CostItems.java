@@ -5,7 +5,6 @@ import dsqlsim.report.CostEstimate.Item;
 import dsqlsim.text.Figures;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Describes the items of a monthly cost, so that a reader can check it. */
@@ -21,22 +20,17 @@ final class CostItems {
         for (Item each : normal.bill()) {
             if (each.amount() >= 1) {
                 long cents = Math.round(100 * each.amount());
-                items.add(dollars(cents) + " for " + each.name() + " (" + each.from() + ")");
+                String source = each.priceRegion() == null ? "stated price" : "price of " + each.priceRegion();
+                items.add(dollars(cents) + " for " + each.name() + " (" + each.from() + "; " + source + ")");
                 restCents -= cents;
             }
         }
         // Rounding alone can leave half a cent for each item.
         String rest = 2 * restCents > items.size() ? "; " + dollars(restCents) + " for smaller items" : "";
-        List<String> regions = normal.bill().stream()
-                .map(Item::priceRegion)
-                .filter(Objects::nonNull)
-                .distinct()
-                .toList();
-        String prices = regions.isEmpty() ? "" : " The list prices are those of " + String.join(" and ", regions) + ".";
         return items.isEmpty()
                 ? Optional.empty()
                 : Optional.of("The monthly cost of " + subject + " has these items: " + String.join("; ", items) + rest
-                        + "." + prices);
+                        + ".");
     }
 
     /** Keeps the cents of any amount, so that the items add up to the cost. */

@@ -5,7 +5,6 @@ import dsqlsim.assess.matrix.MarginSearch.FoundMargin;
 import dsqlsim.assess.matrix.TargetTrial.TargetRun;
 import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.evidence.RunRequest;
-import dsqlsim.ledger.Assumption;
 import dsqlsim.ledger.Kind;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.report.AssessmentResult.DecidingFact;
@@ -15,9 +14,7 @@ import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.ServiceRecovery;
 import dsqlsim.report.SettledState;
 import dsqlsim.report.Verdict;
-import dsqlsim.run.conclude.MeasuredOutage;
 import dsqlsim.scenario.ValueOrigin;
-import dsqlsim.text.Figures;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,7 +65,9 @@ public record RowTrial(
                         if (fact.stated() || (passes && fact.isTimer())) {
                             return new TestedFact(fact, null, null);
                         }
-                        return passes ? tested(trials, trial, fact) : testedMiss(trials, targets, fact);
+                        return passes
+                                ? tested(trials, trial, fact)
+                                : new TestedFact(fact, new MissedRow(trials, targets).need(fact).orElse(null), null);
                     }));
         }
         return new RowTrial(
@@ -219,39 +218,6 @@ public record RowTrial(
                 fact,
                 needed ? subject + ": missed in a run with " + fact.otherwise().text() : null,
                 null);
-    }
-
-    /** An assumed time decides a miss if every target passes with the shortest plausible value. */
-    private static TestedFact testedMiss(Trials trials, List<TargetTrial> targets, UserFact fact) {
-        TargetTrial worst = CaseEvidence.worst(targets);
-        TestedFact undecided = new TestedFact(fact, null, null);
-        Assumption parameter =
-                fact.input() == null ? null : Ledger.find(fact.input().id()).orElseThrow();
-        if (parameter == null
-                || parameter.kind() == Kind.SIZE
-                || worst.measured().rtoVerdict() != Verdict.MISSED
-                || !worst.measured().passes(ObjectivePart.RPO)) {
-            return undecided;
-        }
-        MeasuredOutage outage = worst.measured().outage();
-        double least =
-                TimerMargins.seconds(worst.system().settings().with(parameter.id(), parameter.low()), parameter.id());
-        double spent =
-                Math.max(fact.input().assumed(), outage.phaseOf(parameter.id()).secondsIn(outage.parts()));
-        if (outage.seconds() - spent + least > worst.row().rtoSeconds()) {
-            return undecided;
-        }
-        for (TargetTrial each : targets) {
-            if (!each.databasePasses()
-                    && each.place()
-                            .with(fact.input().settings().apply(least))
-                            .filter(faster -> !fails(trials, faster, each.runs().size()))
-                            .isEmpty()) {
-                return undecided;
-            }
-        }
-        return new TestedFact(
-                fact, fact.name() + " (" + fact.value() + "): passes a screening at " + Figures.duration(least), null);
     }
 
     private static boolean fails(Trials trials, SystemTarget other, int runs) {

@@ -5,6 +5,7 @@ import dsqlsim.fault.Disruption;
 import dsqlsim.ledger.Kind;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Settings;
+import dsqlsim.random.Distribution;
 import dsqlsim.scenario.ValueOrigin;
 import dsqlsim.text.Figures;
 import dsqlsim.workload.RoutingSpec;
@@ -67,7 +68,12 @@ final class SwitchFacts {
                 id);
     }
 
-    private static String words(Settings settings, String id) {
+    /** Returns a value in words. A uniform time has both its ends, because a run can take far longer than its median. */
+    static String words(Settings settings, String id) {
+        if (settings.text(id).startsWith("uniform(")) {
+            Distribution time = settings.distribution(id);
+            return Figures.duration(time.quantile(1e-9) / 1e9) + " to " + Figures.duration(time.quantile(1) / 1e9);
+        }
         return Ledger.find(id).orElseThrow().kind() == Kind.NUMBER
                 ? Figures.counted(Math.round(settings.number(id)), "failed check")
                 : Figures.duration(TimerMargins.seconds(settings, id));
