@@ -402,7 +402,7 @@ class ReviewReportTest {
         assertThat(marks(page, "open")).containsExactly("0.0;100.0");
         assertThat(plain(page))
                 .containsSubsequence(
-                        "Region lost: downtime by phase", "No second region has the database", "cheap not tested");
+                        "Region lost: downtime by phase", "the database has no second region", "cheap not tested");
     }
 
     @Test

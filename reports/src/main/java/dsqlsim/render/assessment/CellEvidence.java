@@ -50,6 +50,7 @@ record CellEvidence(List<ReviewColumn> columns) {
                 String heading = "<b id=\"" + anchor(column, cell) + "\">" + Svg.escaped(title) + "</b> ";
                 blocks.add(ReportText.drawn(title, heading)
                         .then(Tone.PLAIN, AssessmentWords.units(String.join(" ", sentences(column, cell))))
+                        .then(Tone.SOFT, AssessmentWords.units(String.join(" ", inputs(column, cell))))
                         .only(Importance.DETAIL));
                 blocks.add(new CommandToRepeat(command(column, cell)));
             }
@@ -74,6 +75,11 @@ record CellEvidence(List<ReviewColumn> columns) {
         if (!phases.isEmpty()) {
             sentences.add("Phases: " + String.join(" + ", phases) + ".");
         }
+        return sentences;
+    }
+
+    private static List<String> inputs(ReviewColumn column, MatrixCell cell) {
+        List<String> sentences = new ArrayList<>();
         Map<Boolean, List<String>> values = column.facts(cell).stream()
                 .collect(Collectors.partitioningBy(
                         DecidingFact::stated, Collectors.mapping(AssessmentWords::fact, Collectors.toList())));

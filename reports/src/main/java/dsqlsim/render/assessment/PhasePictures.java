@@ -84,6 +84,7 @@ final class PhasePictures {
         if (!rows.isEmpty()) {
             String meanings = phases.stream()
                     .flatMap(id -> RecoveryPhase.of(id).stream())
+                    .filter(each -> !PhaseClause.of(each, null).endsWith(each.label()))
                     .map(each -> " " + Words.capitalized(each.label()) + ": " + PhaseClause.of(each, null) + ".")
                     .collect(Collectors.joining());
             blocks.add(new ReportText(
@@ -204,13 +205,13 @@ final class PhasePictures {
     private static String lacks(ReviewColumn column, MatrixCell cell) {
         List<String> parts = new ArrayList<>();
         if (column.system().regions().size() == 1) {
-            parts.add("database");
+            parts.add("the database has no second region");
         }
         if (cell.effect().detail().application() != null && !DesignDifferences.hasStandby(column.system())) {
-            parts.add("application");
+            parts.add("the application has no standby");
         }
         boolean regional = FailureNames.is(cell.failure(), "region") || FailureNames.is(cell.failure(), "partition");
-        return regional && !parts.isEmpty() ? ". No second region has the " + String.join(" or the ", parts) : "";
+        return regional && !parts.isEmpty() ? ": " + String.join(", and ", parts) : "";
     }
 
     private static String entry(String style, String text) {

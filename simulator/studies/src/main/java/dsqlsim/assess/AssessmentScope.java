@@ -77,7 +77,7 @@ public final class AssessmentScope {
             sentences.add("Alarms are silenced during planned maintenance.");
         }
         sentences.add(
-                "Costs are one month of the database at list prices. The application and the work of a change are not included.");
+                "Costs are one month of the database, at list prices unless the file states a price. The application and the work of a change are not included.");
         systems.forEach(system -> method(system).ifPresent(sentences::add));
         sentences.addAll(ImportedFacts.assumptions(systems));
         UnusedSettings.otherWarnings(own.scenario()).forEach(each -> sentences.add(sentence(each.text())));
