@@ -337,7 +337,7 @@ class ReviewReportTest {
 
     @Test
     void theFirstPageNamesTheRegionsOfThePrices() {
-        assertSays(review(today, cheap), "The cost of each design uses list prices of us-east-1.");
+        assertSays(review(today, cheap), "The largest cost item of each design rests on list prices of us-east-1.");
         assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("different regions"));
         cheap.priceRegion = "eu-west-1";
         costly.priceRegion = null;
@@ -348,8 +348,9 @@ class ReviewReportTest {
                 "list prices of different regions: us-east-1 and eu-west-1.",
                 "us-east-1 prices",
                 "eu-west-1 prices",
-                "stated prices",
-                "The cost of 'cheap' uses list prices of eu-west-1. The cost of 'costly' uses prices from the file.");
+                "stated price",
+                "of 'cheap' rests on list prices of eu-west-1.",
+                "of 'costly' rests on a price in the file.");
     }
 
     private static Map<String, Double> phases(double detect, double dns) {

@@ -7,7 +7,6 @@ import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.AssessmentFinding;
 import dsqlsim.report.AssessmentResult.DecidingFact;
 import dsqlsim.report.AssessmentResult.MatrixCell;
-import dsqlsim.report.CostEstimate;
 import dsqlsim.report.ReviewResult;
 import dsqlsim.words.FailureNames;
 import java.util.ArrayList;
@@ -78,11 +77,11 @@ record ReviewColumn(String name, String folder, AssessmentResult result, Assesse
                 .toList();
     }
 
-    /** Returns the sources of the design's prices, that of the largest item first. A result of 0.12.0 records none. */
-    List<String> priceSources() {
-        return system.priceRegion() != null
-                ? List.of(system.priceRegion())
-                : system.billedInstances() == null ? List.of() : List.of(CostEstimate.STATED);
+    /** Returns the source of the price of the largest cost item; empty for a result of 0.12.0, which records none. */
+    Optional<String> priceSource() {
+        return Optional.ofNullable(system.priceRegion())
+                .map(each -> "list prices of " + each)
+                .or(() -> Optional.ofNullable(system.billedInstances()).map(_ -> "a price in the file"));
     }
 
     /** Returns the name for use within a sentence. */

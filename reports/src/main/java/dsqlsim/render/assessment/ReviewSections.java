@@ -12,7 +12,6 @@ import dsqlsim.render.document.TableOf;
 import dsqlsim.render.summary.SharedLines;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.MatrixCell;
-import dsqlsim.report.CostEstimate;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.ReviewResult;
 import dsqlsim.report.SummaryLine;
@@ -127,19 +126,14 @@ public final class ReviewSections {
         return new Section("comparison", "", blocks);
     }
 
-    /** Returns a sentence for each group of designs whose prices have the same sources, each followed by a space. */
+    /** Returns a sentence for each source of prices, each followed by a space. */
     private String prices() {
-        Map<List<String>, List<String>> groups = new LinkedHashMap<>();
-        columns.stream()
-                .filter(each -> !each.priceSources().isEmpty())
-                .forEach(each -> groups.computeIfAbsent(each.priceSources(), _ -> new ArrayList<>()).add(each.quoted()));
+        Map<String, List<String>> bySource = new LinkedHashMap<>();
+        columns.forEach(column -> column.priceSource()
+                .ifPresent(source -> bySource.computeIfAbsent(source, _ -> new ArrayList<>()).add(column.quoted())));
         StringBuilder text = new StringBuilder();
-        groups.forEach((sources, names) -> text.append("The cost of "
-                + (names.size() == columns.size() ? "each design" : Words.listed(names)) + " uses "
-                + Words.listed(sources.stream()
-                        .map(each -> each.equals(CostEstimate.STATED) ? "prices from the file" : "list prices of " + each)
-                        .toList())
-                + ". "));
+        bySource.forEach((source, names) -> text.append("The largest cost item of "
+                + (names.size() == columns.size() ? "each design" : Words.listed(names)) + " rests on " + source + ". "));
         return text.toString();
     }
 

@@ -209,16 +209,17 @@ final class ReviewTable {
                 column.system().clients().size() > 1 ? List.of("workload '" + change.workload() + "'") : List.of());
     }
 
-    /** The cost ranks the designs, so it comes with the instances that it bills, and with the sources of its prices if another design's differ. */
+    /** The cost ranks the designs, so it comes with the instances that it bills, and with the region of its prices if another design's differ. */
     private ReportText cost(ReviewColumn column) {
         AssessedArchitecture system = column.system();
         List<String> further = new ArrayList<>();
         if (system.billedInstances() != null) {
             further.add(system.billedInstances());
         }
-        if (!column.priceSources().isEmpty()
-                && columns.stream().anyMatch(each -> !each.priceSources().equals(column.priceSources()))) {
-            further.add(Words.listed(column.priceSources()) + " prices");
+        if (system.cost() != null
+                && columns.stream()
+                        .anyMatch(each -> !Objects.equals(each.system().priceRegion(), system.priceRegion()))) {
+            further.add(system.priceRegion() == null ? "stated price" : system.priceRegion() + " prices");
         }
         return lines(new ReportText(Figures.value(system.cost(), "USD")), further);
     }

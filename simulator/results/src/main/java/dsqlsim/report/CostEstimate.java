@@ -42,9 +42,6 @@ public record CostEstimate(
         return sum;
     }
 
-    /** The source of a price that the scenario sets. Any other source is the name of a region. */
-    public static final String STATED = "stated";
-
     /** Returns the region whose list price applies to the largest item; empty if the scenario sets that price. */
     public static Optional<String> priceRegion(List<Item> bill) {
         return bill.stream()
