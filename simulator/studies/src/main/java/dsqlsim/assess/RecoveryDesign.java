@@ -118,10 +118,13 @@ final class RecoveryDesign {
         }
         if (monitors.isEmpty()) {
             String time = " after " + Figures.duration(OperatorPolicy.outageDecisionNanos(system.scenario()) / 1e9);
+            boolean stated = OperatorPolicy.statedNanos(system.scenario(), false).isPresent()
+                    || (system.architecture().selfOperated()
+                            && OperatorPolicy.SELF_MANAGED_TIMES.stream().anyMatch(settings::stated));
             add(
                     "operator",
                     home,
-                    "acts" + time,
+                    (stated ? "acts" : "assumed:") + time,
                     "The file states no alarm. An operator is assumed to order each manual step" + time + ".");
         }
     }
