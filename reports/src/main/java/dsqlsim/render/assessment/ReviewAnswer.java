@@ -271,7 +271,7 @@ final class ReviewAnswer {
             }
             byFacts.forEach((facts, some) -> sentences.add("The FAIL of " + names(some) + " in '" + row
                     + "' rests on the unstated " + AssessmentWords.units(Words.listed(facts))
-                    + ". Other plausible values pass a first test."));
+                    + ". The runs that missed meet the objective with other plausible values."));
         }
         return sentences;
     }

@@ -109,9 +109,17 @@ record MissedRow(Trials trials, List<TargetTrial> targets) {
                 .forEach(each ->
                         missed.merge(each.number(), each.fidelity(), BinaryOperator.minBy(Comparator.naturalOrder())));
         return !missed.isEmpty()
-                && missed.entrySet().stream().limit(REPEATED_RUNS).allMatch(each -> trials.firstLook(
+                && missed.entrySet().stream().limit(REPEATED_RUNS).allMatch(each -> isWithinLimits(trials.firstLook(
                                 changed,
-                                changed.request(each.getKey()).unwatched().in(each.getValue()))
-                        .databasePasses());
+                                changed.request(each.getKey()).unwatched().in(each.getValue()))));
+    }
+
+    /** A doubt about another missing fact can withhold the pass, but the miss is gone. */
+    private static boolean isWithinLimits(TargetTrial trial) {
+        CellMeasurement run = trial.measured();
+        return trial.databasePasses()
+                || (run.verdict() == Verdict.UNKNOWN
+                        && run.possibleHarm(ObjectivePart.RTO) <= trial.row().rtoSeconds()
+                        && run.possibleHarm(ObjectivePart.RPO) <= trial.row().rpoSeconds());
     }
 }

@@ -55,7 +55,7 @@ class MissedRowTest {
     @Test
     void theBackupIntervalBehindADataLoss() {
         assertThat(needs(SERVER + "objectives: {zone: {rpo: 3h}}", "zone", "self-managed.data-size=1GB"))
-                .containsExactly("backup plan (a backup every 24 h): passes a screening at 60 min between backups");
+                .containsExactly("backup plan (a backup every 24 h): passes a screening at 1 h between backups");
     }
 
     @Test
