@@ -74,8 +74,19 @@ class ReviewReportTest {
         /** Gives the row a finding whose outage waited for a setting. */
         void waitsFor(String title, String phase, String setting) {
             findings.add(new AssessmentFinding(
-                    1, ARCHITECTURE, List.of(failure), "rto", "unconfirmed", title, title + ". Case.", target,
-                    result().cells().getFirst().effect(), List.of(), null, null, new DecidingWait(phase, null, setting, "60s")));
+                    1,
+                    ARCHITECTURE,
+                    List.of(failure),
+                    "rto",
+                    "unconfirmed",
+                    title,
+                    title + ". Case.",
+                    target,
+                    result().cells().getFirst().effect(),
+                    List.of(),
+                    null,
+                    null,
+                    new DecidingWait(phase, null, setting, "60s")));
         }
 
         AssessmentResult result() {

@@ -100,8 +100,10 @@ class DesignReviewTest {
 
     @Test
     void thePicturesTakeNoFurtherRun() throws IOException {
-        assertThat(assess("@slow.yaml --only instance --until matrix --quiet --json @slow.json")).isEqualTo(1);
-        assertThat(assess("@fast.yaml --only instance --until matrix --quiet --json @fast.json")).isZero();
+        assertThat(assess("@slow.yaml --only instance --until matrix --quiet --json @slow.json"))
+                .isEqualTo(1);
+        assertThat(assess("@fast.yaml --only instance --until matrix --quiet --json @fast.json"))
+                .isZero();
         assertThat(assess(REVIEW)).isEqualTo(1);
         assertThat(folder.resolve("out/review.html"))
                 .content()

@@ -75,7 +75,8 @@ final class DesignDifferences {
                         .distinct()
                         .count()
                 > 1) {
-            rows.add(new DesignRow(new ReportText(title), each -> cell(title, each.system(), entries.apply(each.system()))));
+            rows.add(new DesignRow(
+                    new ReportText(title), each -> cell(title, each.system(), entries.apply(each.system()))));
         }
     }
 

@@ -27,7 +27,8 @@ record DowntimePhase(String id, String label, double seconds) {
         double visibleSeconds = VISIBLE_SHARE * worstSeconds;
         effect.parts().forEach((id, seconds) -> phases.add(new DowntimePhase(id, RecoveryPhase.labelOf(id), seconds)));
         phases.removeIf(each -> each.seconds <= visibleSeconds);
-        double namedSeconds = phases.stream().mapToDouble(DowntimePhase::seconds).sum();
+        double namedSeconds =
+                phases.stream().mapToDouble(DowntimePhase::seconds).sum();
         phases.add(new DowntimePhase(null, "other phases", ownSeconds - namedSeconds));
         // The run that decides a verdict need not be the longest one. A result has no phases of any other run.
         phases.add(new DowntimePhase(null, "longer in another run", worstSeconds - ownSeconds));

@@ -226,17 +226,18 @@ final class FirstPage {
     private Optional<ReportText> normalFailures() {
         boolean served = column.stream()
                 .anyMatch(each -> each.verdict() == Verdict.MET
-                        && AssessmentWords.stated(result, each).map(StatedObjective::rto).isPresent());
+                        && AssessmentWords.stated(result, each)
+                                .map(StatedObjective::rto)
+                                .isPresent());
         String consequence = served ? "" : " A load that misses 'served' there passes no RTO objective.";
         return system.transactions().stream()
                 .filter(each -> each.failed() != null && each.failed() > OFTEN)
                 .max(Comparator.comparing(TransactionType::failed))
-                .map(
-                        each -> new ReportText(Tone.UNSURE, "CHECK")
-                                .then(
-                                        Tone.PLAIN,
-                                        Figures.share(each.failed()) + " of the '" + each.name()
-                                                + "' transactions fail even in normal operation." + consequence));
+                .map(each -> new ReportText(Tone.UNSURE, "CHECK")
+                        .then(
+                                Tone.PLAIN,
+                                Figures.share(each.failed()) + " of the '" + each.name()
+                                        + "' transactions fail even in normal operation." + consequence));
     }
 
     /** Returns the assumptions that can change a verdict. */

@@ -55,7 +55,8 @@ final class PhasePictures {
             colours.put(id, colour);
         }
         objectiveSeconds = columns.stream()
-                .flatMap(column -> column.cell(row).flatMap(each -> AssessmentWords.stated(column.result(), each)).stream())
+                .flatMap(column ->
+                        column.cell(row).flatMap(each -> AssessmentWords.stated(column.result(), each)).stream())
                 .map(StatedObjective::rto)
                 .filter(Objects::nonNull)
                 .findFirst();
@@ -140,7 +141,8 @@ final class PhasePictures {
                     .append(objectiveSeconds
                             .map(limit -> BarChart.mark("limit", place(limit)))
                             .orElse(""))
-                    .append("</span><span class=\"value\">" + hit.map(PhasePictures::tag).orElse(""))
+                    .append("</span><span class=\"value\">"
+                            + hit.map(PhasePictures::tag).orElse(""))
                     .append(Svg.escaped(value) + "</span><span class=\"parts\">")
                     .append(hit.filter(PhasePictures::hasDowntime)
                             .map(each -> key(column, each))
@@ -152,7 +154,9 @@ final class PhasePictures {
 
     private static String tag(MatrixCell cell) {
         PassStatus status = PassStatus.of(cell.verdict());
-        return cell.verdict() == null ? "" : "<span class=\"tag " + status.tone().style() + "\">" + status.text() + "</span> ";
+        return cell.verdict() == null
+                ? ""
+                : "<span class=\"tag " + status.tone().style() + "\">" + status.text() + "</span> ";
     }
 
     private String style(DowntimePhase phase) {
@@ -191,7 +195,8 @@ final class PhasePictures {
                     .map(each -> each.title())
                     .findFirst()
                     .orElse("This downtime has no recorded phases");
-            key.append(entry(downtime(cell).is(ExtentKind.MEASURED) ? "part p" + COLOURS : "open", cause + lacks(column, cell)));
+            key.append(entry(
+                    downtime(cell).is(ExtentKind.MEASURED) ? "part p" + COLOURS : "open", cause + lacks(column, cell)));
         }
         AssessmentWords.databaseDowntime(cell)
                 .ifPresent(each -> key.append(entry("database", "database " + AssessmentWords.back(each))));

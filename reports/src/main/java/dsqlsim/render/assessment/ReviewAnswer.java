@@ -259,15 +259,19 @@ final class ReviewAnswer {
 
     /** Returns the further conditions of the recommendation, and the unstated values behind each FAIL, a sentence each. */
     List<String> conditions() {
-        List<String> sentences = new ArrayList<>(recommended.map(this::conditions).orElse(List.of()));
+        List<String> sentences =
+                new ArrayList<>(recommended.map(this::conditions).orElse(List.of()));
         for (String row : ReviewColumn.rows(columns)) {
             Map<List<String>, List<ReviewColumn>> byFacts = new LinkedHashMap<>();
             for (ReviewColumn column : columns) {
                 column.cell(row)
                         .filter(each -> each.verdict() == Verdict.MISSED)
-                        .map(each -> column.decidingFacts(each).stream().map(AssessmentWords::fact).toList())
+                        .map(each -> column.decidingFacts(each).stream()
+                                .map(AssessmentWords::fact)
+                                .toList())
                         .filter(facts -> !facts.isEmpty())
-                        .ifPresent(facts -> byFacts.computeIfAbsent(facts, _ -> new ArrayList<>()).add(column));
+                        .ifPresent(facts -> byFacts.computeIfAbsent(facts, _ -> new ArrayList<>())
+                                .add(column));
             }
             byFacts.forEach((facts, some) -> sentences.add("The FAIL of " + names(some) + " in '" + row
                     + "' rests on the unstated " + AssessmentWords.units(Words.listed(facts))
@@ -279,10 +283,12 @@ final class ReviewAnswer {
     /** Returns a sentence on the failure in which a design has the most commits in doubt; empty unless they are many. */
     private static Optional<String> commitsInDoubt(ReviewColumn column) {
         return column.cells().stream()
-                .filter(each -> MatrixSections.toll(each) != null && MatrixSections.toll(each).inDoubt() >= MANY_IN_DOUBT)
+                .filter(each -> MatrixSections.toll(each) != null
+                        && MatrixSections.toll(each).inDoubt() >= MANY_IN_DOUBT)
                 .max(Comparator.comparingLong(each -> MatrixSections.toll(each).inDoubt()))
-                .map(each -> "It leaves " + Figures.count(MatrixSections.toll(each).inDoubt()) + " commits in doubt in '"
-                        + column.title(each) + "'. The application must find out which of them took effect.");
+                .map(each ->
+                        "It leaves " + Figures.count(MatrixSections.toll(each).inDoubt()) + " commits in doubt in '"
+                                + column.title(each) + "'. The application must find out which of them took effect.");
     }
 
     private List<String> conditions(ReviewColumn chosen) {

@@ -128,8 +128,8 @@ record ReviewColumn(String name, String folder, AssessmentResult result, Assesse
     /** Returns the unstated facts of a cell whose other plausible values reverse its verdict. */
     List<DecidingFact> decidingFacts(MatrixCell cell) {
         return facts(cell).stream()
-                .filter(fact ->
-                        cell.assumed().stream().anyMatch(each -> each.startsWith(fact.name() + " (" + fact.value() + ")")))
+                .filter(fact -> cell.assumed().stream()
+                        .anyMatch(each -> each.startsWith(fact.name() + " (" + fact.value() + ")")))
                 .toList();
     }
 

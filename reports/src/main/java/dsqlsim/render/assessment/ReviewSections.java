@@ -130,10 +130,12 @@ public final class ReviewSections {
     private String prices() {
         Map<String, List<String>> bySource = new LinkedHashMap<>();
         columns.forEach(column -> column.priceSource()
-                .ifPresent(source -> bySource.computeIfAbsent(source, _ -> new ArrayList<>()).add(column.quoted())));
+                .ifPresent(source ->
+                        bySource.computeIfAbsent(source, _ -> new ArrayList<>()).add(column.quoted())));
         StringBuilder text = new StringBuilder();
-        bySource.forEach((source, names) -> text.append("The largest cost item of "
-                + (names.size() == columns.size() ? "each design" : Words.listed(names)) + " rests on " + source + ". "));
+        bySource.forEach((source, names) -> text.append(
+                "The largest cost item of " + (names.size() == columns.size() ? "each design" : Words.listed(names))
+                        + " rests on " + source + ". "));
         return text.toString();
     }
 

@@ -135,12 +135,14 @@ final class ReviewTable {
         Extent worst = AssessmentWords.worst(effect);
         AssessmentWords.databaseDowntime(cell)
                 .filter(each -> worst.is(ExtentKind.UNTIL_REPAIR) || each < DATABASE_SHARE * worst.seconds())
-                .ifPresent(each -> further.add(each == 0 ? "database stayed up" : "database down " + AssessmentWords.time(each)));
+                .ifPresent(each ->
+                        further.add(each == 0 ? "database stayed up" : "database down " + AssessmentWords.time(each)));
         further.addAll(MatrixLines.notes(cell, false));
         if (cell.verdict() == Verdict.MISSED) {
             // A FAIL ends after a few misses, so its share of passing runs cannot be compared with another design's.
             further.replaceAll(each -> each.equals(AssessmentWords.runs(cell)) ? "met in some runs" : each);
-            List<String> facts = column.decidingFacts(cell).stream().map(DecidingFact::name).toList();
+            List<String> facts =
+                    column.decidingFacts(cell).stream().map(DecidingFact::name).toList();
             if (!facts.isEmpty()) {
                 further.add("rests on the unstated " + Words.listed(facts));
             }
@@ -151,7 +153,8 @@ final class ReviewTable {
         }
         PassStatus status = PassStatus.of(cell.verdict());
         ReportText figure = ReportText.drawn(downtime, new CellEvidence(columns).link(column, cell, downtime));
-        return lines(cell.verdict() == null ? figure : new ReportText(status.tone(), status.text()).then(figure), further);
+        return lines(
+                cell.verdict() == null ? figure : new ReportText(status.tone(), status.text()).then(figure), further);
     }
 
     /** The downtime beside a FAIL can be within its limit, so the cell marks a loss that is not. */

@@ -54,7 +54,8 @@ record SharedMiss(String headline, String step) {
     private static Optional<SharedMiss> ofFinding(List<ReviewColumn> columns, AssessmentFinding finding) {
         String title = finding.title();
         // An abbreviation such as DNS keeps its capitals.
-        String clause = title.matches("[A-Z][a-z ].*") ? Character.toLowerCase(title.charAt(0)) + title.substring(1) : title;
+        String clause =
+                title.matches("[A-Z][a-z ].*") ? Character.toLowerCase(title.charAt(0)) + title.substring(1) : title;
         return misses(columns, (column, cell) -> column.findings(cell).stream().anyMatch(each -> isSame(finding, each)))
                 .map(start -> new SharedMiss(start + ": " + clause + ".", ""));
     }
@@ -62,9 +63,10 @@ record SharedMiss(String headline, String step) {
     /** Returns the start of the headline, with the rows that all designs miss for one cause; empty without such a row. */
     private static Optional<String> misses(List<ReviewColumn> columns, BiPredicate<ReviewColumn, MatrixCell> hasCause) {
         List<String> rows = ReviewColumn.rows(columns).stream()
-                .filter(row -> columns.stream().allMatch(column -> column.cell(row)
-                        .filter(cell -> cell.verdict() == Verdict.MISSED && hasCause.test(column, cell))
-                        .isPresent()))
+                .filter(row -> columns.stream()
+                        .allMatch(column -> column.cell(row)
+                                .filter(cell -> cell.verdict() == Verdict.MISSED && hasCause.test(column, cell))
+                                .isPresent()))
                 .map(row -> "'" + row + "'")
                 .toList();
         return rows.isEmpty() ? Optional.empty() : Optional.of("Every design misses " + Words.listed(rows));

@@ -8,10 +8,11 @@ import java.util.Map;
 /** The architectures that have a setting, as the entries with {@code on} in {@code conditions.yaml} list them. */
 public final class SettingScope {
     /** Each entry has a pattern of settings, and the pattern of their architectures. */
-    private static final List<Map.Entry<String, String>> SCOPES = FactFile.resource("dsqlsim/ledger/conditions.yaml").entries().stream()
-            .filter(each -> each.has("on"))
-            .map(each -> Map.entry(each.text("settings"), each.text("on")))
-            .toList();
+    private static final List<Map.Entry<String, String>> SCOPES =
+            FactFile.resource("dsqlsim/ledger/conditions.yaml").entries().stream()
+                    .filter(each -> each.has("on"))
+                    .map(each -> Map.entry(each.text("settings"), each.text("on")))
+                    .toList();
 
     private SettingScope() {}
 

@@ -118,7 +118,8 @@ final class RecoveryDesign {
         }
         if (monitors.isEmpty()) {
             String time = " after " + Figures.duration(OperatorPolicy.outageDecisionNanos(system.scenario()) / 1e9);
-            boolean stated = OperatorPolicy.statedNanos(system.scenario(), false).isPresent()
+            boolean stated = OperatorPolicy.statedNanos(system.scenario(), false)
+                            .isPresent()
                     || (system.architecture().selfOperated()
                             && OperatorPolicy.SELF_MANAGED_TIMES.stream().anyMatch(settings::stated));
             add(

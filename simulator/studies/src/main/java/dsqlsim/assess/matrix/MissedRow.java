@@ -47,13 +47,19 @@ record MissedRow(Trials trials, List<TargetTrial> targets) {
                 ? worst.measured().rtoVerdict() == Verdict.MISSED
                         && outage.seconds() - spent + least <= worst.row().rtoSeconds()
                 : input.part() == ObjectivePart.RPO && least < worst.row().rpoSeconds();
-        if (!canPass || !passesWith(size ? Map.of(input.id(), parameter.low()) : input.settings().apply(least))) {
+        if (!canPass
+                || !passesWith(
+                        size
+                                ? Map.of(input.id(), parameter.low())
+                                : input.settings().apply(least))) {
             return Optional.empty();
         }
         return Optional.of(
                 size
                         ? parameter.low()
-                        : fact.isTimer() ? Figures.duration(least) : fact.quantity().apply(least));
+                        : fact.isTimer()
+                                ? Figures.duration(least)
+                                : fact.quantity().apply(least));
     }
 
     /** The timers of a traffic switch add up, so the miss can rest on several of them together. */
@@ -109,7 +115,9 @@ record MissedRow(Trials trials, List<TargetTrial> targets) {
                 .forEach(each ->
                         missed.merge(each.number(), each.fidelity(), BinaryOperator.minBy(Comparator.naturalOrder())));
         return !missed.isEmpty()
-                && missed.entrySet().stream().limit(REPEATED_RUNS).allMatch(each -> isWithinLimits(trials.firstLook(
+                && missed.entrySet().stream()
+                        .limit(REPEATED_RUNS)
+                        .allMatch(each -> isWithinLimits(trials.firstLook(
                                 changed,
                                 changed.request(each.getKey()).unwatched().in(each.getValue()))));
     }

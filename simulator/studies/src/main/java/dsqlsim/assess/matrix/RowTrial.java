@@ -67,7 +67,12 @@ public record RowTrial(
                         }
                         return passes
                                 ? tested(trials, trial, fact)
-                                : new TestedFact(fact, new MissedRow(trials, targets).need(fact).orElse(null), null);
+                                : new TestedFact(
+                                        fact,
+                                        new MissedRow(trials, targets)
+                                                .need(fact)
+                                                .orElse(null),
+                                        null);
                     }));
         }
         return new RowTrial(
