@@ -12,6 +12,7 @@ import dsqlsim.service.Order.ScheduledOrder;
 import dsqlsim.text.Figures;
 import dsqlsim.workload.ApplicationSpec;
 import dsqlsim.workload.ApplicationSpec.SwitchKind;
+import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.YamlMap;
 import java.util.ArrayList;
@@ -131,6 +132,9 @@ public final class EverydayFailures {
             boolean waits = each.deepProbe() && each.switchKind() != SwitchKind.OPERATOR;
             recovered = Math.max(recovered, (waits ? databaseBack : 0) + switchNanos(each));
         }
+        if (workloads.stream().anyMatch(each -> each.routing().by() == RoutingSpec.By.DNS)) {
+            recovered = Math.max(recovered, wholeSeconds(healthCheckNanos() + settings.nanos("routing.dns-ttl")));
+        }
         long lasts = recovered + settings.nanos("assess.failback-after");
         long back = writer.atNanos + lasts + MOVE_BACK_NANOS;
         List<ScheduledOrder> steps = new ArrayList<>();
@@ -168,11 +172,20 @@ public final class EverydayFailures {
                 + (application.switchKind() == SwitchKind.ACCELERATOR
                         ? settings.distribution("application.health-check").quantile(0.99)
                                 + 4.0 / 3 * settings.nanos("application.accelerator-delay")
-                        : (settings.number("route53.failure-threshold") + 1) * settings.nanos("route53.interval"))
+                        : healthCheckNanos())
                 + (application.scaleFirst() ? settings.nanos("routing.dns-ttl") : 0)
                 + Math.max(
                         application.switchKind() == SwitchKind.ACCELERATOR ? 0 : settings.nanos("routing.dns-ttl"),
                         application.scaleUpNanos() == WorkloadSpec.NONE ? 0 : application.scaleUpNanos());
+        return wholeSeconds(nanos);
+    }
+
+    /** Returns the longest time until Route 53 finds an endpoint unhealthy. */
+    private double healthCheckNanos() {
+        return (settings.number("route53.failure-threshold") + 1) * settings.nanos("route53.interval");
+    }
+
+    private static long wholeSeconds(double nanos) {
         return (long) Math.ceil(nanos / 1e9) * TargetWriter.SECOND;
     }
 

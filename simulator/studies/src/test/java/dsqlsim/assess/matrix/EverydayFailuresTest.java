@@ -89,6 +89,12 @@ class EverydayFailuresTest {
         assertThat(stays.measured().verdict()).isEqualTo(Verdict.UNKNOWN);
         assertThat(stays.share().reason()).contains("did not return by itself", "assess.failback-after");
         assertThat(moves.measured().verdict()).isEqualTo(Verdict.MET);
+
+        String byDns = "workload.api.routing={by: dns, failover: [us-east-2]}";
+        assertThat(Assessments.firstTarget(Assessments.system(system, byDns), "failback")
+                        .measured()
+                        .verdict())
+                .isEqualTo(Verdict.MET);
     }
 
     @Test
