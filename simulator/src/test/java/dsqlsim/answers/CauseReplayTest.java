@@ -186,8 +186,8 @@ class CauseReplayTest {
     @CsvSource(delimiter = '|', textBlock = """
             kept-connections            | seed=1                                | application.keep-alive = 1h   | dns-update
             kept-connections            | workload.app.transactions={writes: 1} | application.keep-alive = 1h   | rebuild
-            orphaned-lock               | duration=400s                         | engine.keepalive = 300s       | unexplained
-            orphaned-lock               | duration=150s                         | engine.keepalive = 300s       | fault to end
+            orphaned-lock               | duration=460s                         | engine.keepalive = 360s       | unexplained
+            orphaned-lock               | duration=150s                         | engine.keepalive = 360s       | fault to end
             cache-of-a-second-promotion | seed=1                                | found no single wait          | (aurora.dns-ttl
             repair-ties-with-a-drain    | repeat=1                              | With                          | does not recover by itself
             switch-without-a-database   | seed=1                                | fault to end, 380 s of 380 s  | traffic switch

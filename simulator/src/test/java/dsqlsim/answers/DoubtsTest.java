@@ -69,12 +69,16 @@ class DoubtsTest {
         assertThat(verdict(text(name), step)).isEqualTo(decided);
     }
 
-    /** The outage lasts 13 s at the start of a run, and 70 s in a cluster whose snapshot has its usual age. */
+    /** The outage lasts 11 s with the default snapshot, and 70 s with the oldest plausible one. */
     @Test
     void theVerdictOnARebuildIsNoBetterInAYoungCluster() throws IOException {
         String text = text("young-snapshot");
 
-        assertThat(verdict(text, "faults.0.at=300s", "duration=400s")).isEqualTo(Verdict.MISSED);
+        assertThat(verdict(text, "storage.snapshot-age=5m")).isEqualTo(Verdict.UNKNOWN);
+        assertThat(verdict(text, "faults.0.at=300s", "duration=400s")).isEqualTo(Verdict.UNKNOWN);
+        assertThat(verdict(text, "faults.0.at=300s", "duration=400s", "storage.snapshot-age=5m"))
+                .isEqualTo(Verdict.MISSED);
+        assertThat(verdict(text, "storage.split-snapshot-age=5s")).isEqualTo(Verdict.MET);
         assertThat(verdict(text, "objectives.rto=75s")).isEqualTo(Verdict.MET);
         assertThat(verdict(text, "topology.cluster=new")).isEqualTo(Verdict.MET);
     }

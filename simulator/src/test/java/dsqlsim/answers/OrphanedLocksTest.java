@@ -48,8 +48,8 @@ class OrphanedLocksTest {
         assertThat(forwarded("--set=duration=500s")).startsWith("FAIL");
 
         String paused = "--set=faults=[{at: 10s, pause: {role: application, zone: eu-west-1b}}]";
-        assertThat(scripted(paused)).contains("set 'duration: 7370s'").doesNotContain("engine.keepalive");
-        assertThat(scripted(paused, "--set=duration=7370s")).startsWith("FAIL");
+        assertThat(scripted(paused)).contains("set 'duration: 8040s'").doesNotContain("engine.keepalive");
+        assertThat(scripted(paused, "--set=duration=8040s")).startsWith("FAIL");
     }
 
     /** The client gives up its connection after 15 s, but the server's keep-alive takes 50 s. */
@@ -87,11 +87,42 @@ class OrphanedLocksTest {
         assertThat(run.result.faults().get(1).downtime().seconds()).isBetween(59.0 - atSeconds, 66.0 - atSeconds);
     }
 
+    /** RDS waits 300 s and sends two probes of 30 s. Linux waits 7,200 s and sends nine of 75 s. */
+    @ParameterizedTest
+    @CsvSource({
+        "aurora-multi-az, seed=2, 360",
+        "rds-multi-az, seed=2, 360",
+        "self-managed, seed=2, 7875",
+        "self-managed, engine.keepalive=100s, 100",
+        "self-managed, self-managed.keepalive=200s, 200"
+    })
+    void locksLastForTheIdleTimeAndTheProbes(String architecture, String setting, int seconds) throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: %ds
+                topology: {architecture: %s, regions: [us-east-1]}
+                tables: {counter: {key: [1..1]}}
+                settings: {engine.lock-timeout: 3s}
+                workload:
+                  - {name: dead, zone: us-east-1c, arrivals: {clients: 1}, timeout: 5s, application: {standby: none},
+                     transactions: [{name: hold, steps: [update: counter(1), work: 1s]}]}
+                  - {name: other, zone: us-east-1a, arrivals: 1/s, timeout: 5s, retry: none,
+                     transactions: [{name: bump, steps: [update: counter(1)]}]}
+                faults: [{at: 10.5s, zone-outage: us-east-1c}]
+                """;
+        LoggedRun run = new LoggedRun(text.formatted(seconds + 60, architecture), setting);
+
+        assertThat(run.result.faults().getFirst().workloadRto())
+                .filteredOn(each -> "other".equals(each.workload()) && each.seconds() > 0)
+                .singleElement()
+                .satisfies(each -> assertThat(each.seconds()).isBetween(seconds - 10.0, seconds + 10.0));
+    }
+
     @Test
     void briefOutagesNameTheLocks() throws IOException {
-        assertThat(scripted("--set=duration=480s"))
+        assertThat(scripted("--set=duration=540s"))
                 .startsWith("FAIL")
-                .contains("the session of a dead client", "engine.keepalive = 300s")
+                .contains("the session of a dead client", "engine.keepalive = 360s")
                 .doesNotContain("at least");
     }
 

@@ -90,6 +90,7 @@ public final class SettingBounds {
                 "membership.heartbeat",
                 "membership.detect",
                 "engine.keepalive",
+                "self-managed.keepalive",
                 "self-managed.resend-after",
                 "self-managed.log-every",
                 "self-managed.check-every",

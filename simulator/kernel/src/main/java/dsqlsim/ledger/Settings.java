@@ -22,16 +22,18 @@ public final class Settings {
     private static final int SIGNS_PER_TIMEOUT = 4;
 
     /** Each key takes the value of the other setting, if a scenario sets only that. The order does not matter. */
-    private static final Map<String, String> INHERITED = Map.of(
-            "self-managed.data-size", "backup.data-size",
-            "backup.data-size", "self-managed.data-size",
-            "self-managed.backup-every", "backup.every",
-            "backup.dsql-point-in-time-lag", "backup.point-in-time-lag",
-            "compare.decision-time", "operator.decision-time",
-            "monitoring.reaction", "operator.decision-time",
-            "rds.promotion-time", "aurora.promotion-time",
-            "rds.minor-upgrade-time", "aurora.minor-upgrade-time",
-            "rds.dns-update", "aurora.dns-update");
+    private static final Map<String, String> INHERITED = Map.ofEntries(
+            Map.entry("self-managed.data-size", "backup.data-size"),
+            Map.entry("backup.data-size", "self-managed.data-size"),
+            Map.entry("storage.split-snapshot-age", "storage.snapshot-age"),
+            Map.entry("storage.snapshot-age", "storage.split-snapshot-age"),
+            Map.entry("self-managed.backup-every", "backup.every"),
+            Map.entry("backup.dsql-point-in-time-lag", "backup.point-in-time-lag"),
+            Map.entry("compare.decision-time", "operator.decision-time"),
+            Map.entry("monitoring.reaction", "operator.decision-time"),
+            Map.entry("rds.promotion-time", "aurora.promotion-time"),
+            Map.entry("rds.minor-upgrade-time", "aurora.minor-upgrade-time"),
+            Map.entry("rds.dns-update", "aurora.dns-update"));
 
     // Copies with the same values share these three collections. Only a constructor and with() change them.
     private final Map<String, Setting> settings;

@@ -15,5 +15,6 @@ import java.util.List;
 public record OrphanedLocks(
         Plan plan, int accesses, boolean locksReads, String setting, long timeoutNanos, long idleSinceNanos) {
     /** The parameters whose timers release such locks. */
-    public static final List<String> TIMEOUTS = List.of("engine.keepalive", "aurora-global.forwarding-idle");
+    public static final List<String> TIMEOUTS =
+            List.of("engine.keepalive", "self-managed.keepalive", "aurora-global.forwarding-idle");
 }

@@ -59,6 +59,7 @@ public enum RecoveryPhase {
             "aurora.segment-repair",
             "aurora.instance-creation",
             "storage.replacement-time",
+            "storage.snapshot-age",
             "storage.replace-after",
             "active-active-lww.rebuild-time",
             "self-managed.restart-time",

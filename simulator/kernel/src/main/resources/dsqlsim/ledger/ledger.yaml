@@ -648,7 +648,7 @@ storage.retention:
   engineer: <paper>, section 5.3
 
 storage.replace-after:
-  note: Time for which a storage replica is down before a new one is built in its zone.
+  note: Time for which a storage replica is down before a new one is built in its zone. A process that restarts sooner keeps its rows, which is inferred.
   duration: 10s
   or: never
   plausible: 1s to 120s
@@ -662,10 +662,11 @@ storage.replacement-time:
   engineer: <paper>, section 7, which says seconds
 
 storage.snapshot-age:
-  note: Age of the snapshot that a new replica starts from. The replica replays the journal from that point.
-  duration: 5m
+  note: Age of the snapshot that a replica starts from after a failure, a split or a scale-out. The replica replays the journal from that point.
+  duration: 5s
   ideal: 0ms
-  plausible: 1m to 60m
+  plausible: 1s to 5m
+  inferred: <paper>, which says that the snapshot is made continuously (section 5), and that a new server serves in seconds (section 7)
 
 storage.split-restore-time:
   note: Time for a replica that a split or a scale-out adds to restore its rows from a snapshot, excluding catch-up.
@@ -675,10 +676,11 @@ storage.split-restore-time:
   inferred: <paper>, section 7, which says that a new server serves in seconds
 
 storage.split-snapshot-age:
-  note: Age of the snapshot that a replica starts from if a split or a scale-out adds it. The replica replays the journal from that point.
+  note: Another name of storage.snapshot-age. If a scenario sets both, this one applies to splits and scale-outs.
   duration: 5s
   ideal: 0ms
   plausible: 1s to 5m
+  inferred: the default of storage.snapshot-age
 
 
 # Scaling: the initial size of a cluster, and the controller that grows it. AWS has published none of these values.
@@ -903,12 +905,12 @@ engine.lock-timeout:
   documented: <postgresql>, lock_timeout
 
 engine.keepalive:
-  note: Time after which the session of an unreachable client is closed and its locks are released.
-  duration: 300s
+  note: Time after which the session of an unreachable client is closed and its locks are released. It is tcp_keepalives_idle plus tcp_keepalives_interval times tcp_keepalives_count. A self-managed server has its own default.
+  duration: 360s
   or: never
   ideal: never
-  plausible: 5s to 7200s
-  documented: Amazon RDS, tcp_keepalives_idle
+  plausible: 5s to 7875s
+  documented: "<rds-guide>, dead connection handling: 300 s, and then 2 probes of 30 s"
 
 engine.retention:
   note: Time for which old row versions are kept for lagging readers.
@@ -917,6 +919,14 @@ engine.retention:
 
 
 # Self-managed database and its operators
+
+self-managed.keepalive:
+  note: The engine.keepalive of a self-managed server. If a scenario sets only engine.keepalive, that value applies.
+  duration: 7875s
+  or: never
+  ideal: never
+  plausible: 5s to 7875s
+  documented: "<postgresql>, TCP settings, which default to those of the system; Linux waits 7200 s, and then sends 9 probes of 75 s"
 
 self-managed.persist:
   note: Time to write a commit to the local disk.

@@ -29,6 +29,9 @@ public final class EngineConfig {
     public final long deadlockTimeout;
     public final long lockTimeout;
     public final long keepAlive;
+    /** The parameter that holds {@link #keepAlive}. */
+    final String keepAliveSetting;
+
     public final long retention;
     final int bulkThreshold;
     final long rowTime;
@@ -45,6 +48,12 @@ public final class EngineConfig {
 
     /** {@code serializable}: the scenario asks for more than the ledger's isolation. */
     public EngineConfig(Settings settings, boolean serializable) {
+        this(settings, serializable, "engine.keepalive");
+    }
+
+    /** Reads an engine whose keep-alive has a parameter of its own. */
+    public EngineConfig(Settings settings, boolean serializable, String keepAliveSetting) {
+        this.keepAliveSetting = keepAliveSetting;
         isolation = serializable
                 ? SqlIsolation.SERIALIZABLE
                 : settings.text("engine.isolation").equals("repeatable-read")
@@ -67,7 +76,7 @@ public final class EngineConfig {
         // As in PostgreSQL, 0 turns the timeout off.
         lockTimeout =
                 settings.nanos("engine.lock-timeout") == 0 ? Long.MAX_VALUE : settings.nanos("engine.lock-timeout");
-        keepAlive = settings.nanos("engine.keepalive");
+        keepAlive = settings.nanos(keepAliveSetting);
         retention = settings.nanos("engine.retention");
         bug = PlantedBug.of(settings.text("faults.planted-bug"));
     }

@@ -139,7 +139,7 @@ public abstract class Instance extends Node implements LockingDatabase {
 
     /** Returns the parameter that sets the length of {@link #keepAlive}. */
     protected String keepAliveSetting(SqlSession session) {
-        return "engine.keepalive";
+        return config.keepAliveSetting;
     }
 
     /** A session has ended without a request of its client. */

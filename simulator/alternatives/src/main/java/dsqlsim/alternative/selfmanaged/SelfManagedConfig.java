@@ -50,7 +50,8 @@ final class SelfManagedConfig {
     final double restoreBytesPerSecond;
 
     SelfManagedConfig(Settings settings, boolean serializable) {
-        engine = new EngineConfig(settings, serializable);
+        boolean general = settings.overridden("engine.keepalive") && !settings.overridden("self-managed.keepalive");
+        engine = new EngineConfig(settings, serializable, general ? "engine.keepalive" : "self-managed.keepalive");
         persist = settings.distribution("self-managed.persist");
         boolean standby = !settings.text("self-managed.standby").equals("none");
         standbys = standby ? (int) settings.number("self-managed.standbys") : 0;

@@ -344,7 +344,7 @@ public final class StorageReplica extends DsqlNode implements Subscriber, MapHol
         drop();
     }
 
-    /** A replica whose process has crashed resumes from the rows on its host. Without them, it is rebuilt. */
+    /** A replica whose process has crashed resumes from the rows on its host, which is inferred. Without them, it is rebuilt. */
     @Override
     protected void onRestart() {
         rule(!lostPower() || !serving, "rebuilds-after-a-power-loss");
@@ -427,7 +427,7 @@ public final class StorageReplica extends DsqlNode implements Subscriber, MapHol
                 .start(hasServed ? config.replacementTime : config.splitRestoreTime, draw(4, incarnation()));
     }
 
-    /** The time to replay the journals since the snapshot. A planned replica starts from a more recent snapshot than a replacement. */
+    /** Returns the time to replay the journals since the snapshot. The two ages differ only if a scenario sets both. */
     long catchUpNanos(long since) {
         return (long) (Math.min(hasServed ? config.snapshotAge : config.splitSnapshotAge, since) / config.catchUpRate);
     }

@@ -46,19 +46,18 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
                 .forEach(each -> doubts.addAll(standbyStall(each)));
         faults.stream().filter(this::losesApplicationZone).forEach(each -> doubts.addAll(cachedBalancer(each)));
         doubts.addAll(exhaustedConnections(faults));
-        if (run.architecture().family() == Family.DSQL
-                && !run.stated().topology().newCluster()) {
+        if (run.architecture().family() == Family.DSQL) {
             List<Double> rebuilt = events.stream()
                     .filter(each -> each.type().equals(EventTypes.REPLICA_REPLACED))
                     .map(SystemEvent::at)
                     .toList();
-            faults.forEach(each -> doubts.addAll(youngSnapshot(each, rebuilt)));
+            faults.forEach(each -> doubts.addAll(olderSnapshot(each, rebuilt)));
         }
         return doubts;
     }
 
-    /** A rebuilt replica replays only the journal of this run. A cluster that has been in service has more to replay. */
-    private List<Doubt> youngSnapshot(FaultResult fault, List<Double> rebuilt) {
+    /** The real snapshot can be older than the default. A rebuilt replica also replays only the journal of this run. */
+    private List<Doubt> olderSnapshot(FaultResult fault, List<Double> rebuilt) {
         Optional<Double> awaited = rebuilt.stream()
                 .filter(at -> fault.rto().stream()
                         .anyMatch(each -> each.from() != null
@@ -70,17 +69,24 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
             return List.of();
         }
         Settings settings = run.stated().settings().remembering();
+        boolean stated = settings.stated(SNAPSHOT_AGE);
         double age = settings.nanos(SNAPSHOT_AGE) / 1e9;
+        Settings oldest = settings.with(
+                SNAPSHOT_AGE, Ledger.find(SNAPSHOT_AGE).orElseThrow().high());
+        double most = stated ? age : Math.max(age, oldest.nanos(SNAPSHOT_AGE) / 1e9);
         double began = fault.healed() != null && fault.healed() < awaited.get() ? fault.healed() : fault.at();
-        double further = (age - began) / settings.number("journal.catch-up-rate");
+        double real = run.stated().topology().newCluster() ? Math.min(most, began) : most;
+        double further = (real - Math.min(age, began)) / settings.number("journal.catch-up-rate");
         if (further <= 0) {
             return List.of();
         }
         Doubt doubt = Doubt.of(
                         WarningKind.OMITTED_BEHAVIOUR,
-                        "after '" + fault.id() + "', the storage of an older cluster needs up to "
+                        "after '" + fault.id() + "', storage with an older snapshot needs up to "
                                 + Figures.duration(further) + " longer to catch up, which this run omits",
-                        "start the fault at " + Figures.duration(age) + " or later, or lower " + SNAPSHOT_AGE)
+                        stated
+                                ? "start the fault at " + Figures.duration(age) + " or later"
+                                : "choose a value for " + SNAPSHOT_AGE + ", which AWS does not publish")
                 .aboutFault(fault.id());
         return List.of(
                 doubt.about(LimitKind.DOWNTIME).within(further),

@@ -14,8 +14,8 @@ import java.util.List;
 
 /** Finds the workloads that the row locks of dead clients can still stop. An object serves the time from one fault change to the next. */
 final class OrphanThreats {
-    /** Locks that no timer releases are watched for this long, which is the default of TCP keep-alive on Linux. */
-    private static final long UNLIMITED_WATCH_NANOS = 7_200_000_000_000L;
+    /** Locks that no timer releases are watched for this long, which TCP keep-alive and its probes take on Linux. */
+    private static final long UNLIMITED_WATCH_NANOS = 7_875_000_000_000L;
 
     private final Scenario scenario;
     private final World world;
