@@ -60,6 +60,7 @@ class ReviewReportTest {
         List<DesignPart> design = List.of();
         List<StatedKey> keys = List.of();
         String instances;
+        Double leastCost;
         String priceRegion = "us-east-1";
 
         /** The cell of a second row, 'Region lost'; null without one. */
@@ -140,7 +141,8 @@ class ReviewReportTest {
                     null,
                     instances,
                     keys,
-                    priceRegion);
+                    priceRegion,
+                    leastCost);
             return new AssessmentResult(
                     AssessmentResult.FORMAT,
                     new ScenarioSource("ledger", null, "0", name + ".yaml"),
@@ -197,6 +199,17 @@ class ReviewReportTest {
 
     private static void assertSays(ReviewResult review, String... texts) {
         assertThat(formats(review)).allSatisfy(each -> assertThat(each).containsSubsequence(texts));
+    }
+
+    @Test
+    void overlappingCostsRankNoDesign() {
+        costly.leastCost = 400.0;
+        assertThat(review(today, costly, cheap).recommended()).isEqualTo("cheap");
+
+        costly.leastCost = 399.0;
+        assertThat(review(today, costly, cheap).recommended()).isNull();
+        assertThat(review(today, costly).recommended()).isEqualTo("costly");
+        assertSays(review(today, costly, cheap), "'costly' and 'cheap' pass", "costs overlap", "$399 to $1,400");
     }
 
     @Test

@@ -176,9 +176,9 @@ final class FirstPage {
         boolean noPlan = result.own().design().stream().anyMatch(AssessmentResult.DesignPart::unbilled);
         return cost == null
                 ? ""
-                : start + " about " + Figures.value(cost, "USD") + " a month"
+                : start + " about " + result.own().costRange().text() + " a month"
                         + (noPlan ? " without a backup plan" : "") + backups + "."
-                        + (instances == null ? "" : " That is for " + instances + ".");
+                        + (instances == null ? "" : (result.own().leastCost() == null ? " That is for " : " The upper end is for ") + instances + ".");
     }
 
     static boolean countsApplication(List<MatrixCell> column) {

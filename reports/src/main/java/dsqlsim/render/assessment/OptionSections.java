@@ -10,6 +10,7 @@ import dsqlsim.render.narrative.FailureTitles;
 import dsqlsim.report.AssessmentAdvice.AttainableObjective;
 import dsqlsim.report.AssessmentAdvice.RemedyOption;
 import dsqlsim.report.AssessmentResult;
+import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.RecommendedChanges;
 import dsqlsim.report.PassStatus;
@@ -223,6 +224,13 @@ public final class OptionSections {
         String change = AssessmentWords.costChange(then - now, now);
         boolean same =
                 change.equals("same") || (changesDatabase(option) && then < now && now - then < UNCERTAIN_SAVING * now);
+        AssessedArchitecture changed = option.changed().system();
+        if (changed.leastCost() != null || result.own().leastCost() != null) {
+            return change.equals("same")
+                    ? "about the same"
+                    : changed.costRange().text() + " a month instead of "
+                            + result.own().costRange().text();
+        }
         return same ? "about the same" : Figures.value(then, "USD") + " a month (" + change + ")";
     }
 

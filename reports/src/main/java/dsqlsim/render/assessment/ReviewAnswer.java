@@ -123,6 +123,11 @@ final class ReviewAnswer {
     }
 
     private String noRecommendation() {
+        List<ReviewColumn> best = ReviewResult.contenders(columns, ReviewColumn::result, ReviewColumn::system);
+        if (!best.isEmpty()) {
+            return names(columns.stream().filter(best::contains).toList())
+                    + " pass. None is recommended, because their costs overlap.";
+        }
         if (with(Verdict.MET).stream().anyMatch(each -> !isExcused(each))) {
             return "No design is recommended. None is shown to do better than " + present.quoted() + ".";
         }
@@ -147,7 +152,9 @@ final class ReviewAnswer {
                     ? "Only it meets the objectives"
                     : "Only it is shown to meet the objectives";
         } else if (cost == null
-                || others.stream().map(each -> each.system().cost()).anyMatch(each -> each == null || each < cost)) {
+                || others.stream()
+                        .map(ReviewColumn::system)
+                        .anyMatch(each -> each.cost() == null || each.costRange().least() < cost)) {
             reason = "It meets the objectives";
         } else {
             reason = "It is the cheapest design that "
@@ -194,7 +201,7 @@ final class ReviewAnswer {
                 + (isExcused(other)
                         ? " passes its judged failures"
                         : recommended.isPresent() ? " also passes" : " passes")
-                + (system.cost() == null ? "" : ", at " + Figures.value(system.cost(), "USD") + " a month")
+                + (system.cost() == null ? "" : ", at " + system.costRange().text() + " a month")
                 + (drawbacks.isEmpty() ? "" : ", but it " + Words.listed(drawbacks)) + ".";
     }
 
@@ -243,8 +250,8 @@ final class ReviewAnswer {
             clauses.add(
                     AssessmentWords.isSameCost(chosen.cost() - now.cost(), now.cost())
                             ? "its database costs the same"
-                            : "its database costs " + Figures.value(chosen.cost(), "USD") + " a month instead of "
-                                    + Figures.value(now.cost(), "USD"));
+                            : "its database costs " + chosen.costRange().text() + " a month instead of "
+                                    + now.costRange().text());
         }
         if (chosen.commitP50() != null
                 && now.commitP50() != null

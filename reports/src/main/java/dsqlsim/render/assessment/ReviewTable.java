@@ -224,7 +224,7 @@ final class ReviewTable {
                         .anyMatch(each -> !Objects.equals(each.system().priceRegion(), system.priceRegion()))) {
             further.add(system.priceRegion() == null ? "stated price" : system.priceRegion() + " prices");
         }
-        return lines(new ReportText(Figures.value(system.cost(), "USD")), further);
+        return lines(new ReportText(system.costRange().text()), further);
     }
 
     /** Returns the abort rates of the workload that has the highest one after a failure. */

@@ -148,7 +148,7 @@ public final class ComparisonColumns {
         }
         columns.add(new SummaryColumn(ColumnKind.LATENCY, "Commit p50", this::latency));
         if (ran.stream().anyMatch(each -> each.costMonth() != null)) {
-            columns.add(new SummaryColumn("Monthly cost", each -> Figures.value(each.costMonth(), "USD")));
+            columns.add(new SummaryColumn("Monthly cost", each -> comparison.costOf(each).text()));
         }
         return columns;
     }

@@ -179,13 +179,11 @@ public final class ComparisonReport {
     /** The recommendation can depend on what the comparison added to the scenario, such as a restore. Every RTO includes its operator's time. */
     private List<String> caveats() {
         List<String> caveats = ComparisonNotes.caveats(comparison, false, rows::assumes);
-        String best = comparison.passing().stream()
-                .map(WorstCase::architecture)
-                .findFirst()
-                .orElse("");
+        List<String> best =
+                comparison.contenders().stream().map(WorstCase::architecture).toList();
         int position = 0;
         for (ComparedDesign design : comparison.designs()) {
-            boolean isBest = design.architecture().equals(best);
+            boolean isBest = best.contains(design.architecture());
             List<String> added = isBest ? design.adaptations() : design.operator();
             if (!added.isEmpty()) {
                 caveats.add(
@@ -217,8 +215,7 @@ public final class ComparisonReport {
         boolean other = comparison.primary() != null
                 && ruling.status() != PassStatus.NO_OBJECTIVES
                 && !ruling.violated()
-                && comparison.passing().stream()
-                        .limit(1)
+                && comparison.contenders().stream()
                         .anyMatch(each -> !each.architecture().equals(comparison.primary()));
         return other
                 ? " " + ruling.status().text() + " refers to the scenario's own architecture, "

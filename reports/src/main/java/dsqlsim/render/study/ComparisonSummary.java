@@ -211,13 +211,22 @@ public final class ComparisonSummary {
                     + (byExpectation ? " and expectations." : ".")
                     + closest();
         }
+        if (comparison.contenders().size() > 1) {
+            return Words.listed(passing.stream().map(this::name).toList())
+                    + " pass. None is recommended, because their costs overlap."
+                    + passing.stream()
+                            .filter(each -> SilentOverwrites.arePossible(comparison, each))
+                            .map(each -> " " + name(each) + " can silently overwrite the load's updates.")
+                            .findFirst()
+                            .orElse("");
+        }
         String count = passing.size() + " of " + Figures.counted(worst.size(), "architecture");
         WorstCase best = passing.get(0);
         Optional<WorstCase> unsafe = passing.stream()
                 .filter(each -> SilentOverwrites.arePossible(comparison, each))
                 .findFirst();
         boolean cheaper = unsafe.filter(each ->
-                        each.costMonth() != null && best.costMonth() != null && each.costMonth() < best.costMonth())
+                        best.costMonth() != null && comparison.costOf(each).least() < best.costMonth())
                 .isPresent();
         String reason = passing.size() == 1
                 ? count + " passes"
@@ -250,8 +259,9 @@ public final class ComparisonSummary {
         if (design.equals(best)) {
             return " It" + risk;
         }
-        String prices = Figures.value(design.costMonth(), "USD") + " against " + Figures.value(best.costMonth(), "USD");
-        return " " + name(design) + (cheaper ? " is cheaper (" + prices + " a month)" : " passes too") + ", but" + risk;
+        String prices = comparison.costOf(design).text() + " against " + comparison.costOf(best).text();
+        String verb = comparison.costOf(design).most() < comparison.costOf(best).least() ? " is" : " can be";
+        return " " + name(design) + (cheaper ? verb + " cheaper (" + prices + " a month)" : " passes too") + ", but" + risk;
     }
 
     /** Returns a sentence on an architecture that misses only because of a partial failure; empty without one. */
@@ -406,7 +416,7 @@ public final class ComparisonSummary {
     Optional<String> tradeOff() {
         return comparison.passing().stream()
                 .findFirst()
-                .filter(best -> columns.commit(best) != null)
+                .filter(best -> comparison.contenders().size() == 1 && columns.commit(best) != null)
                 .flatMap(best -> fastest()
                         .filter(other -> !columns.latency(other).equals(columns.latency(best)))
                         .map(other -> "Trade-off: commit p50 is " + columns.latency(best) + " on " + name(best)

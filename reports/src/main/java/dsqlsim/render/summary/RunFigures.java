@@ -10,6 +10,7 @@ import dsqlsim.render.narrative.MistakeStory;
 import dsqlsim.render.narrative.RowSize;
 import dsqlsim.render.narrative.RunAsWritten;
 import dsqlsim.render.narrative.WorstOutage;
+import dsqlsim.report.CostRange;
 import dsqlsim.report.Degradation;
 import dsqlsim.report.Extent;
 import dsqlsim.report.FaultResult;
@@ -65,11 +66,11 @@ public final class RunFigures {
         ClockFigure.of(result).ifPresent(figures::add);
         if (result.cost() != null) {
             Double total = FigureOverRuns.highest(result, "cost", result.cost().total());
-            String value = Figures.value(total, result.cost().currency());
+            String value = CostRange.of(result.cost().leastTotal(), total).text();
             String basis = RowSize.of(result)
                     .map(size -> result.cost().priceBasis() + ", " + size + " per row")
                     .orElse("at this load, " + result.cost().priceBasis());
-            basis += BilledInstances.of(result.cost().items())
+            basis += BilledInstances.ofRange(result.cost())
                     .map(each -> "; " + each)
                     .orElse("");
             figures.add(new Headline("Monthly cost", "cost", value, basis, Tone.PLAIN));

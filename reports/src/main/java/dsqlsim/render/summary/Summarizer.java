@@ -23,6 +23,7 @@ import dsqlsim.render.narrative.Story;
 import dsqlsim.render.narrative.SuspectedPart;
 import dsqlsim.render.narrative.VerdictWords;
 import dsqlsim.render.narrative.WorstOutage;
+import dsqlsim.report.CostRange;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.Extent;
 import dsqlsim.report.FailureHarm;
@@ -261,9 +262,9 @@ public final class Summarizer {
         RunInputs inputs = result.scenario().inputs();
         String cost = cost() == null
                 ? ""
-                : "about " + Figures.value(cost(), result.cost().currency()) + " a month"
+                : "about " + CostRange.of(result.cost().leastTotal(), cost()).text() + " a month"
                         + BilledInstances.of(result.cost().items())
-                                .map(each -> " for " + each)
+                                .map(each -> (result.cost().leastTotal() == null ? " for " : ", simulated with ") + each)
                                 .orElse("");
         if (inputs == null) {
             add(lines, "Cost", cost);

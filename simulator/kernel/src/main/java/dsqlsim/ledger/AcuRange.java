@@ -14,6 +14,8 @@ public record AcuRange(double min, double max) {
 
     public static final double LARGEST = 256;
 
+    public static final AcuRange WIDEST = new AcuRange(SMALLEST, LARGEST);
+
     /** Reads a text such as {@code 0.5..64}. Returns nothing unless it is a valid range. */
     public static Optional<AcuRange> parse(String text) {
         String[] ends = text.split("[.][.]", -1);
@@ -56,10 +58,15 @@ public record AcuRange(double min, double max) {
 
     /** Returns the capacity that some statements per second keep busy. {@code writes} of them write. */
     public static double busyAcu(Settings settings, double statements, double writes) {
+        return busyProcessors(settings, statements, writes) * settings.number(PER_PROCESSOR);
+    }
+
+    /** Returns the same in processors. */
+    public static double busyProcessors(Settings settings, double statements, double writes) {
         double cpuNanos =
                 statements * settings.distribution("engine.statement-time").mean()
                         + writes * settings.distribution("engine.write-time").mean();
-        return cpuNanos / 1e9 * settings.number(PER_PROCESSOR);
+        return cpuNanos / 1e9;
     }
 
     /** Returns the connections that this range allows PostgreSQL, before the limit of all instance sizes. It can be infinite. */

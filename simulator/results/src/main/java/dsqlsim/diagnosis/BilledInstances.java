@@ -1,5 +1,6 @@
 package dsqlsim.diagnosis;
 
+import dsqlsim.report.CostEstimate;
 import dsqlsim.report.CostEstimate.Item;
 import dsqlsim.words.Words;
 import java.util.List;
@@ -19,6 +20,11 @@ public final class BilledInstances {
                 .findFirst();
     }
 
+    /** Returns the instances at both ends of a cost's range, or those of its only figure. */
+    public static Optional<String> ofRange(CostEstimate cost) {
+        return of(cost.items()).map(each -> cost.leastSize() == null ? each : "from " + cost.leastSize() + " to " + each);
+    }
+
     /** Returns the vCPUs of each instance, if the bill depends on them and the scenario states none. */
     public static Optional<Integer> assumedProcessors(List<Item> bill) {
         return bill.stream()
@@ -34,7 +40,7 @@ public final class BilledInstances {
                 .toList();
         return names.isEmpty()
                 ? ""
-                : "The cost of " + Words.listed(names) + " assumes " + processors.get(names.get(0))
+                : "The cost of " + Words.listed(names) + " assumes up to " + processors.get(names.get(0))
                         + " vCPUs per instance. To state your size, set engine.capacity.";
     }
 }

@@ -291,6 +291,7 @@ public record AssessmentResult(
      * @param billedInstances the number and size of the instances in the cost; left out for DSQL, and up to 0.12.0
      * @param furtherKeys the stated keys of the system that no other field holds; left out up to 0.12.0
      * @param priceRegion the region whose list price applies to the largest item of the cost; left out if the file states that price, and up to 0.12.0
+     * @param leastCost the cost with the cheapest instances that carry the load; left out unless the file states no size, and that cost is lower
      */
     @JsonPropertyOrder({
         "name",
@@ -311,7 +312,8 @@ public record AssessmentResult(
         "assumed-vcpus",
         "billed-instances",
         "further-keys",
-        "price-region"
+        "price-region",
+        "least-cost"
     })
     public record AssessedArchitecture(
             @JsonProperty(required = true) String name,
@@ -347,7 +349,10 @@ public record AssessmentResult(
             List<StatedKey> furtherKeys,
 
             @JsonProperty("price-region") @JsonInclude(JsonInclude.Include.NON_NULL)
-            String priceRegion) {
+            String priceRegion,
+
+            @JsonProperty("least-cost") @JsonInclude(JsonInclude.Include.NON_NULL)
+            Double leastCost) {
         public AssessedArchitecture {
             regions = Frozen.list(regions);
             changes = Frozen.list(changes);
@@ -358,6 +363,11 @@ public record AssessmentResult(
             inputs = Frozen.list(inputs);
             failureRates = Frozen.list(failureRates);
             furtherKeys = Frozen.list(furtherKeys);
+        }
+
+        /** Returns the monthly cost, from the cheapest size to the simulated one. */
+        public CostRange costRange() {
+            return CostRange.of(leastCost, cost);
         }
 
         /** Returns true if some clients retry a commit in doubt. */
@@ -386,7 +396,8 @@ public record AssessmentResult(
                     assumedProcessors,
                     billedInstances,
                     furtherKeys,
-                    priceRegion);
+                    priceRegion,
+                    leastCost);
         }
     }
 

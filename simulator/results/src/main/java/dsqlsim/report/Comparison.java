@@ -134,6 +134,23 @@ public record Comparison(
         return VerdictRules.passing(this);
     }
 
+    /** Returns the passing architectures that can be the best choice. Only a single one is a recommendation. */
+    public List<WorstCase> contenders() {
+        List<WorstCase> passing = passing();
+        return CostRange.contenders(
+                passing.stream()
+                        .filter(each -> SilentOverwrites.arePossible(this, each)
+                                == SilentOverwrites.arePossible(this, passing.get(0)))
+                        .toList(),
+                this::costOf);
+    }
+
+    /** Returns the monthly cost of an architecture that ran. */
+    public CostRange costOf(WorstCase design) {
+        CostEstimate bill = runsOf(design).isEmpty() ? null : hardest(design).cost();
+        return CostRange.of(bill == null ? null : bill.leastTotal(), design.costMonth());
+    }
+
     /** The same with other rows of the headline. */
     public Comparison with(List<WorstCase> headline) {
         return toBuilder().worst(headline).build();

@@ -11,9 +11,12 @@ import java.util.Optional;
  * @param currency the currency of all amounts
  * @param month seconds that count as a month
  * @param basis the phase whose rates are taken for the month's: {@code before} any fault, or {@code whole}
- * @param total the sum of all items
+ * @param total the sum of all items, at the simulated size
  * @param items the lines of the bill
  * @param backupPlan false if the scenario states no backup plan, so that none is billed; null in results before 0.6.0
+ * @param leastTotal the total with the cheapest instances that carry the load; left out unless the scenario states no size, and that total
+ *     is lower
+ * @param leastSize the number and size of those instances; left out with their total
  */
 public record CostEstimate(
         @JsonProperty(required = true) String currency,
@@ -23,7 +26,13 @@ public record CostEstimate(
         @JsonProperty(required = true) List<Item> items,
 
         @JsonProperty("backup-plan") @JsonInclude(JsonInclude.Include.NON_NULL)
-        Boolean backupPlan) {
+        Boolean backupPlan,
+
+        @JsonProperty("least-total") @JsonInclude(JsonInclude.Include.NON_NULL)
+        Double leastTotal,
+
+        @JsonProperty("least-size") @JsonInclude(JsonInclude.Include.NON_NULL)
+        String leastSize) {
     /** The end of {@link Item#from} if the item's price is not published. */
     public static final String ASSUMED = ", at an assumed price";
 

@@ -6,9 +6,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -65,8 +63,15 @@ public record ReviewResult(
         return new ReviewResult(FORMAT, allPass ? Verdict.MET : Verdict.MISSED, recommended, reproduce, designs);
     }
 
+    /** Returns the only design among the {@link #contenders}; empty if there is none, or if the costs of several overlap. */
+    public static <T> Optional<T> recommended(
+            List<T> designs, Function<T, AssessmentResult> result, Function<T, AssessedArchitecture> system) {
+        List<T> best = contenders(designs, result, system);
+        return best.size() == 1 ? Optional.of(best.get(0)) : Optional.empty();
+    }
+
     /**
-     * Returns the first design if it passes, and otherwise the cheapest one that passes.
+     * Returns the first design if it passes, and otherwise the passing ones that can be the cheapest.
      *
      * <ul>
      *   <li>A design does not pass if it stays down, without a verdict, in a failure in which another design is judged.
@@ -74,7 +79,7 @@ public record ReviewResult(
      *   <li>A design comes last if it can commit twice, overwrites updates, or stays down where the first one recovers.
      * </ul>
      */
-    public static <T> Optional<T> recommended(
+    public static <T> List<T> contenders(
             List<T> designs, Function<T, AssessmentResult> result, Function<T, AssessedArchitecture> system) {
         BiFunction<T, Predicate<MatrixCell>, List<String>> rows =
                 (design, which) -> titles(result.apply(design), system.apply(design), which);
@@ -86,22 +91,22 @@ public record ReviewResult(
                 system.apply(each).verdict() == Verdict.MET && Collections.disjoint(judged, rows.apply(each, excused));
         T present = designs.get(0);
         if (passes.test(present)) {
-            return Optional.of(present);
+            return List.of(present);
         }
         List<String> open =
                 rows.apply(present, excused.or(cell -> cell.verdict() != null && cell.verdict() != Verdict.MET));
         List<String> recovered = rows.apply(present, cell -> !cell.staysDown());
         Predicate<MatrixCell> survived = cell -> cell.verdict() == Verdict.MET || cell.effect() == null;
-        Comparator<T> order = Comparator.comparing(
-                        (T each) -> system.apply(each).canCommitTwice()
-                                || system.apply(each).overwritesUpdates()
-                                || !Collections.disjoint(recovered, rows.apply(each, MatrixCell::staysDown)))
-                .thenComparing(
-                        each -> Objects.requireNonNullElse(system.apply(each).cost(), Double.POSITIVE_INFINITY));
-        return designs.stream()
+        Predicate<T> comesLast = each -> system.apply(each).canCommitTwice()
+                || system.apply(each).overwritesUpdates()
+                || !Collections.disjoint(recovered, rows.apply(each, MatrixCell::staysDown));
+        List<T> better = designs.stream()
                 .filter(passes)
                 .filter(each -> !Collections.disjoint(open, rows.apply(each, survived)))
-                .reduce((best, next) -> order.compare(next, best) < 0 ? next : best);
+                .toList();
+        List<T> first = better.stream().filter(comesLast.negate()).toList();
+        return CostRange.contenders(
+                first.isEmpty() ? better : first, each -> system.apply(each).costRange());
     }
 
     private static List<String> titles(

@@ -148,15 +148,19 @@ public record RunAccount(
 
     /** Returns this account with the highest price of the row's runs, as {@code run --repeat} shows it. */
     public RunAccount costing(Double dollars) {
-        return dollars == null ? this : priced(Figures.value(dollars, "USD"));
+        return dollars == null ? this : replacing("[^ ]+ a month", Figures.value(dollars, "USD") + " a month");
     }
 
     /** Returns this account with another monthly price, such as a range. */
     public RunAccount priced(String dollars) {
-        String price = Matcher.quoteReplacement("about " + dollars + " a month");
+        return replacing("about [^;]*? a month", "about " + dollars + " a month");
+    }
+
+    private RunAccount replacing(String pattern, String text) {
+        String price = Matcher.quoteReplacement(text);
         List<SummaryLine> priced = inputs.stream()
                 .map(each -> each.label().equals("System")
-                        ? new SummaryLine(each.label(), each.text().replaceFirst("about [^;]*? a month", price))
+                        ? new SummaryLine(each.label(), each.text().replaceFirst(pattern, price))
                         : each)
                 .toList();
         return new RunAccount(seed, database, command, priced, assumed, effect, workloads, states, notes);

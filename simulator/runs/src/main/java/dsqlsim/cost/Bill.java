@@ -1,5 +1,6 @@
 package dsqlsim.cost;
 
+import dsqlsim.diagnosis.BilledInstances;
 import dsqlsim.architecture.Deployment.Footprint;
 import dsqlsim.kernel.LoadScale;
 import dsqlsim.ledger.AcuRange;
@@ -19,6 +20,8 @@ import dsqlsim.yaml.YamlScalar;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 
 /**
  * A month of what a run did in normal operation, at list prices: its rates go on for a month, its data are stored for a month.
@@ -50,6 +53,7 @@ public final class Bill {
     private final DataSize data;
     private final RdsDeployment rds;
     private final boolean server;
+    private final boolean activeActive;
     private final boolean planned;
     private final boolean readsOnReaders;
     private final double month;
@@ -75,6 +79,7 @@ public final class Bill {
                 ? RdsDeployment.of(architecture, settings::text)
                 : RdsDeployment.NONE;
         server = oneRegion && footprint.compute() == Footprint.Compute.INSTANCES;
+        activeActive = architecture.equals("active-active-lww");
         planned = StatedBackups.hasPlan(settings, server) || rds.replicatesLog(settings::text);
         month = settings.nanos("cost.month") / 1e9;
         times = month / usage.seconds();
@@ -98,19 +103,80 @@ public final class Bill {
             return null;
         }
         Bill bill = new Bill(footprint, usage, rows, settings, home, readsOnReaders, architecture);
-        switch (footprint.compute()) {
-            case REQUESTS -> bill.requests();
-            case CAPACITY -> bill.capacity();
-            case INSTANCES -> bill.instances();
+        Optional<AcuRange> range = footprint.compute() == Footprint.Compute.CAPACITY && !bill.rds.isRds()
+                ? AcuRange.of(settings)
+                : Optional.empty();
+        bill.fill(range, () -> settings.number(CAPACITY));
+        Bill least = bill;
+        if (BilledInstances.assumedProcessors(bill.items).isPresent()) {
+            // The parameters of other sizes do not count as used by the run.
+            Supplier<Bill> blank =
+                    () -> new Bill(footprint, usage, rows, settings.remembering(), home, readsOnReaders, architecture);
+            least = cheaper(least, blank.get().fill(Optional.empty(), blank.get()::leastProcessors));
+            if (footprint.compute() == Footprint.Compute.CAPACITY && !bill.rds.isRds()) {
+                least = cheaper(least, blank.get().fill(Optional.of(AcuRange.WIDEST), () -> 0));
+            }
         }
-        bill.transfer();
-        bill.backups();
-        bill.backupCopies();
+        boolean lower = least.total() < bill.total();
+        return new CostEstimate(
+                "USD",
+                bill.month,
+                usage.phase(),
+                bill.total(),
+                bill.items,
+                bill.planned,
+                lower ? (Double) least.total() : null,
+                lower ? BilledInstances.of(least.items).orElseThrow() : null);
+    }
+
+    private static Bill cheaper(Bill one, Bill other) {
+        return other.total() < one.total() ? other : one;
+    }
+
+    /** Adds all items. Instances are serverless within a range, or else have a number of processors. Returns this bill. */
+    private Bill fill(Optional<AcuRange> range, DoubleSupplier processors) {
+        switch (footprint.compute()) {
+            case REQUESTS -> requests();
+            case CAPACITY -> capacity(range, processors);
+            case INSTANCES -> instances(processors.getAsDouble());
+        }
+        transfer();
+        backups();
+        backupCopies();
+        return this;
+    }
+
+    private double total() {
         double total = 0; // A stream's sum is rounded in another way in browsers.
-        for (CostEstimate.Item each : bill.items) {
+        for (CostEstimate.Item each : items) {
             total += each.amount();
         }
-        return new CostEstimate("USD", bill.month, usage.phase(), total, bill.items, bill.planned);
+        return total;
+    }
+
+    /** Returns the smallest size whose processors the load does not saturate. Each size has twice the processors of the last. */
+    private double leastProcessors() {
+        double statements = usage.statements() / usage.seconds();
+        double busy;
+        if (activeActive) {
+            // All replicas share the requests, which include each BEGIN and COMMIT.
+            busy = (statements + 2.0 * usage.commits() / usage.seconds())
+                    * settings.distribution("active-active-lww.request-time").mean()
+                    / 1e9
+                    / footprint.machines();
+        } else {
+            busy = AcuRange.busyProcessors(
+                    settings, statements, Math.min(statements, usage.rowsWritten() / usage.seconds()));
+        }
+        return sizeFor(busy);
+    }
+
+    private static double sizeFor(double busyProcessors) {
+        double processors = LEAST_VCPU;
+        while (processors < busyProcessors && Double.isFinite(processors)) {
+            processors *= 2;
+        }
+        return processors;
     }
 
     /** Returns the arrival rates of a scenario's open loops. A surge that starts before the measurement replaces the stated rates. */
@@ -161,13 +227,12 @@ public final class Bill {
 
     // ---- by capacity that follows the load
 
-    private void capacity() {
-        Optional<AcuRange> range = rds.isRds() ? Optional.empty() : AcuRange.of(settings);
+    private void capacity(Optional<AcuRange> range, DoubleSupplier processors) {
         boolean priced = settings.overridden(PROVISIONED_PRICE) && settings.number(PROVISIONED_PRICE) > 0;
         boolean provisioned = range.isEmpty() && (priced || rds.isRds() || hasSize());
         // RDS Proxy bills a provisioned instance by processor, at the price of an ACU.
         double units =
-                provisioned ? provisioned(priced) : range.map(this::scaling).orElseGet(this::sizedByLoad);
+                provisioned ? provisioned(priced, processors.getAsDouble()) : range.map(this::scaling).orElseGet(this::sizedByLoad);
         if (settings.overridden("aurora.driver")
                 && settings.text("aurora.driver").equals("proxy")) {
             int least = provisioned ? LEAST_VCPU : PROXY_LEAST_ACU;
@@ -208,8 +273,8 @@ public final class Bill {
     }
 
     /** Bills instances of a fixed size, and returns their processors. */
-    private double provisioned(boolean priced) {
-        double each = hasSize() ? settings.number(CAPACITY) : processorsForLoad();
+    private double provisioned(boolean priced, double processors) {
+        double each = hasSize() ? processors : sizeFor(busyAcu() / settings.number(AcuRange.PER_PROCESSOR));
         int machines = footprint.machines();
         double all = each * machines;
         int readers = hasSize() ? (int) settings.number("aurora.readers") : 0;
@@ -223,7 +288,7 @@ public final class Bill {
         String setting =
                 priced ? PROVISIONED_PRICE : rds.isRds() ? "cost.rds-processor-price" : "cost.aurora-processor-price";
         String from = Figures.counted(machines, "provisioned instance")
-                + (priced && !hasSize() ? "" : size(all / machines))
+                + (priced && !hasSize() ? "" : size(all / machines, each))
                 + (settings.stated(setting) ? "" : " at an estimated price")
                 + (hasSize() || priced ? "" : ", sized for the load");
         double price = prices.of(setting) * (priced ? 1 : all / machines);
@@ -231,18 +296,9 @@ public final class Bill {
         return all;
     }
 
-    private String size(double processors) {
+    private String size(double processors, double ofWriter) {
         return " of " + YamlScalar.number(Math.rint(10 * processors) / 10) + (processors == 1 ? " vCPU" : " vCPUs")
-                + (hasDefaultSize() ? " (the default " + CAPACITY + ")" : "");
-    }
-
-    /** Returns the smallest instance size with the capacity that Aurora is billed for. Each size has twice the processors of the last. */
-    private double processorsForLoad() {
-        double processors = LEAST_VCPU;
-        while (processors < busyAcu() / settings.number(AcuRange.PER_PROCESSOR) && Double.isFinite(processors)) {
-            processors *= 2;
-        }
-        return processors;
+                + (hasDefaultSize() && ofWriter == settings.number(CAPACITY) ? " (the default " + CAPACITY + ")" : "");
     }
 
     private double busyAcu() {
@@ -299,16 +355,16 @@ public final class Bill {
     // ---- by the hour
 
     /** Bills self-managed servers and active-active replicas by their processors, unless the scenario prices a whole machine. */
-    private void instances() {
+    private void instances(double processors) {
         boolean sized = hasSize() && !settings.overridden("cost.instance-price");
         String setting = sized ? "cost.processor-price" : "cost.instance-price";
         add(
                 "instance hours",
                 footprint.machines() * month / HOUR,
                 "h",
-                prices.of(setting) * (sized ? settings.number(CAPACITY) : 1),
+                prices.of(setting) * (sized ? processors : 1),
                 setting,
-                Figures.counted(footprint.machines(), "machine") + (hasSize() ? size(settings.number(CAPACITY)) : ""));
+                Figures.counted(footprint.machines(), "machine") + (hasSize() ? size(processors, processors) : ""));
         stored("cost.disk-price");
     }
 

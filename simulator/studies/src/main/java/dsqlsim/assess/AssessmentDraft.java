@@ -179,7 +179,7 @@ final class AssessmentDraft {
         NormalOperation was = trials.normal(before);
         NormalOperation is = trial.fixes()
                 ? trials.normal(trial.system())
-                : new NormalOperation(null, null, List.of(), 0, List.of(), List.of(), null, null, null);
+                : new NormalOperation(null, null, List.of(), 0, List.of(), List.of(), null, null, null, null);
         return new TestedRemedy(
                 trial.text(),
                 trial.verdict(),

@@ -227,7 +227,8 @@ record ColumnRecords(Trials trials) {
                 BilledInstances.assumedProcessors(normal.bill()).orElse(null),
                 BilledInstances.of(normal.bill()).orElse(null),
                 FurtherKeys.of(system.scenario()),
-                CostEstimate.priceRegion(normal.bill()).orElse(null));
+                CostEstimate.priceRegion(normal.bill()).orElse(null),
+                normal.leastCost());
     }
 
     static Verdict worst(List<MatrixCell> column) {

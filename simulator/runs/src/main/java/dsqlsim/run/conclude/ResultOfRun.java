@@ -115,7 +115,7 @@ public final class ResultOfRun {
                 VerdictRules.faults(facts.stream().map(doubted::addTo).toList(), role);
         List<ExpectationResult> expectations = doubted.withhold(
                 scenario.expectations(),
-                new UnverifiedExpectations(of)
+                new UnverifiedExpectations(of, cost)
                         .withhold(
                                 new ExpectationEvaluator(measures).evaluate(expected), faults, role == RunRole.ALONE));
         List<RegionResult> regions = builder.regions();

@@ -1,6 +1,7 @@
 package dsqlsim.run.conclude;
 
 import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.report.CostEstimate;
 import dsqlsim.report.ExpectationDoubt;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultDetail;
@@ -9,11 +10,13 @@ import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.scenario.Scenario.Expectation;
+import dsqlsim.text.Figures;
 import dsqlsim.txn.Deadline;
 import dsqlsim.vocabulary.EventTypes;
 import dsqlsim.vocabulary.LimitKind;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the expectations that a finished run cannot verify, although their values may comply. */
 final class UnverifiedExpectations {
@@ -27,9 +30,11 @@ final class UnverifiedExpectations {
             EventTypes.BLUE_GREEN_ROLLED_BACK);
 
     private final FinishedRun run;
+    private final @Nullable CostEstimate cost;
 
-    UnverifiedExpectations(FinishedRun run) {
+    UnverifiedExpectations(FinishedRun run, @Nullable CostEstimate cost) {
         this.run = run;
+        this.cost = cost;
     }
 
     /**
@@ -54,6 +59,14 @@ final class UnverifiedExpectations {
                 judged.add(VerdictRules.undecided(measured.get(i), "the recovery is unfinished", null));
                 continue;
             }
+            if (dependsOnSize(stated.get(i))) {
+                judged.add(VerdictRules.undecided(
+                        measured.get(i),
+                        cost.leastSize() + " would carry the load for " + Figures.value(cost.leastTotal(), "USD")
+                                + ". State your size as engine.capacity",
+                        null));
+                continue;
+            }
             String reason = whyUnverified(stated.get(i), faults, intended);
             ExpectationDoubt doubt = reason == null ? ExpectationDoubt.UNTESTED_FAULT : null;
             if (reason == null && standsAlone) {
@@ -62,6 +75,15 @@ final class UnverifiedExpectations {
             judged.add(reason == null ? measured.get(i) : VerdictRules.unverified(measured.get(i), reason, doubt));
         }
         return judged;
+    }
+
+    /** Returns true for a limit on the cost that one size of the instances meets, and another misses. */
+    private boolean dependsOnSize(Expectation limit) {
+        return "cost".equals(limit.metric())
+                && cost != null
+                && cost.leastTotal() != null
+                && limit.comparator().holds(cost.leastTotal(), limit.value())
+                        != limit.comparator().holds(cost.total(), limit.value());
     }
 
     /** Returns true for a missed limit on loss that the end of a recovery can meet: data returns, or the loss grows to a lower limit. */

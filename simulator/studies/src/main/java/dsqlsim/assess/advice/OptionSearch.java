@@ -16,6 +16,7 @@ import dsqlsim.assess.remedy.SystemChange;
 import dsqlsim.assess.remedy.SystemChange.ChangeEffort;
 import dsqlsim.assess.remedy.ThirdPeer;
 import dsqlsim.report.AssessmentAdvice.OptionMerit;
+import dsqlsim.report.CostRange;
 import dsqlsim.text.Figures;
 import dsqlsim.words.ArchitectureNames;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
@@ -374,7 +376,9 @@ public final class OptionSearch {
             best = affordable(best);
             Map<OptionMerit, List<OptionCandidate>> ranked = new LinkedHashMap<>();
             ranked.put(OptionMerit.LEAST_CHANGE, quickest(cheapest(least(best))));
-            ranked.put(OptionMerit.LOWEST_COST, quickest(least(cheapest(best))));
+            if (isRankedByCost(best)) {
+                ranked.put(OptionMerit.LOWEST_COST, quickest(least(cheapest(best))));
+            }
             List<OptionCandidate> unbeaten = best.stream()
                     .filter(each -> all.stream().noneMatch(each::isWorseThan))
                     .toList();
@@ -473,6 +477,17 @@ public final class OptionSearch {
                 workarounds(set) == 0
                         ? 0
                         : RealSetting.names(system, set.changes()).size());
+    }
+
+    /** Returns false if an unstated size decides which database is the cheapest. Options on one database share that size. */
+    private boolean isRankedByCost(List<OptionCandidate> some) {
+        Function<OptionCandidate, CostRange> range =
+                each -> CostRange.of(trials.normal(each.set.system()).leastCost(), each.cost);
+        return CostRange.contenders(some, range).stream()
+                        .map(each -> each.set.system().architecture().family())
+                        .distinct()
+                        .count()
+                <= 1;
     }
 
     private static List<OptionCandidate> cheapest(List<OptionCandidate> some) {

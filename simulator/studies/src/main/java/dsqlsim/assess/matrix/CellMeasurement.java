@@ -135,6 +135,7 @@ public record CellMeasurement(
      * @param states the figures of each workload, by its name
      * @param commitMean null if no transaction writes; the median in a run that was stored up to 0.10.0
      * @param commitMeans the same for each workload that writes, by its name
+     * @param leastCost the cost with the cheapest size that carries the load; null unless it is lower than the simulated one
      */
     public record NormalOperation(
             Double cost,
@@ -145,7 +146,8 @@ public record CellMeasurement(
             List<AbortSample> aborts,
             Map<String, StateFigures> states,
             Double commitMean,
-            Map<String, Double> commitMeans) {
+            Map<String, Double> commitMeans,
+            Double leastCost) {
         public NormalOperation {
             bill = bill == null ? List.of() : List.copyOf(bill);
             states = states == null ? Map.of() : states;

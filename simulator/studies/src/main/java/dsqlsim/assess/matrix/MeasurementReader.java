@@ -114,7 +114,8 @@ public final class MeasurementReader {
                 tally.aborts(),
                 states,
                 result.metrics().get("latency.commit.mean"),
-                means);
+                means,
+                cost == null ? null : result.cost().leastTotal());
         return new CellMeasurement(null, null, null, null, null, result.run().simulated(), normal, RunSample.UNJUDGED);
     }
 

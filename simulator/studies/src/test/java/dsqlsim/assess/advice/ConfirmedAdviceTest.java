@@ -179,7 +179,7 @@ class ConfirmedAdviceTest {
     }
 
     private static NormalOperation commits(double median, double mean) {
-        return new NormalOperation(null, median, List.of(), 0, List.of(), List.of(), null, mean, null);
+        return new NormalOperation(null, median, List.of(), 0, List.of(), List.of(), null, mean, null, null);
     }
 
     @Test
