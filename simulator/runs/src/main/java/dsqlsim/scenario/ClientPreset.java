@@ -21,6 +21,7 @@ import dsqlsim.world.TcpSchedule;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The defaults of a client library, selected with {@code client: NAME} or {@code client: NAME@VERSION}.
@@ -35,7 +36,7 @@ public record ClientPreset(
     private static final long MS = 1_000_000L;
     private static final long SECOND = 1_000 * MS;
     private static final long MINUTE = 60 * SECOND;
-    private static final String CONNECTORS = "github.com/awslabs/aurora-dsql-connectors at 86183f6, ";
+    private static final String CONNECTORS = "github.com/awslabs/aurora-dsql-connectors at dfeb5c9, ";
 
     private static final long NONE = WorkloadSpec.NONE;
     private static final long TCP = PoolPolicy.TCP;
@@ -79,18 +80,18 @@ public record ClientPreset(
             boolean keptFull,
             PoolRepair repair) {}
 
-    /** Newer versions of a library come first. */
-    static final List<ClientPreset> ALL = List.of(
+    /** The latest release of each library. */
+    static final List<ClientPreset> LATEST = List.of(
             new ClientPreset(
                     "dsql-jdbc",
-                    "1.5.0",
+                    "1.5.1",
                     SLOW_RETRY,
                     new DriverTimers(10 * SECOND, TCP),
                     null,
                     CONNECTORS + "java/jdbc"),
             new ClientPreset(
                     "dsql-pgx",
-                    "0.4.0",
+                    "0.6.0",
                     SLOW_RETRY,
                     new DriverTimers(2 * MINUTE, TCP),
                     new LibraryPool(4, 55 * MINUTE, 0, NONE, 10 * MINUTE, TCP, LIFO, ON_DEMAND, PGX),
@@ -111,7 +112,7 @@ public record ClientPreset(
                     CONNECTORS + "ruby/pg"),
             new ClientPreset(
                     "dsql-php-pdo",
-                    "0.1.1",
+                    "0.1.3",
                     conflicts(1, 100, 5_000, 1),
                     new DriverTimers(30 * SECOND, TCP),
                     null,
@@ -125,21 +126,21 @@ public record ClientPreset(
                     CONNECTORS + "python/connector"),
             new ClientPreset(
                     "dsql-node-postgres",
-                    "0.1.9",
+                    "0.1.10",
                     FAST_RETRY,
                     new DriverTimers(TCP_CONNECT, TCP),
                     new LibraryPool(10, 55 * MINUTE, 0, NONE, 10 * MINUTE, NONE, LIFO, ON_DEMAND, PROMPT),
                     CONNECTORS + "node/node-postgres"),
             new ClientPreset(
                     "dsql-postgres-js",
-                    "0.3.0",
+                    "0.4.0",
                     FAST_RETRY,
                     new DriverTimers(30 * SECOND, TCP),
                     new LibraryPool(10, 60 * MINUTE, 0.5, NONE, NONE, NONE, FIFO, ON_DEMAND, PROMPT),
                     CONNECTORS + "node/postgres-js"),
             new ClientPreset(
                     "dsql-sqlx",
-                    "0.2.2",
+                    "0.2.3",
                     conflicts(3, 1, 100, 0.25),
                     new DriverTimers(30 * SECOND, TCP),
                     new LibraryPool(10, 30 * MINUTE, 0, 30 * SECOND, 10 * MINUTE, TCP, FIFO, ON_DEMAND, SQLX),
@@ -150,7 +151,33 @@ public record ClientPreset(
                     null,
                     new DriverTimers(10 * SECOND, TCP),
                     new LibraryPool(10, 30 * MINUTE, 0.25, 30 * SECOND, NONE, 5 * SECOND, LIFO, KEPT_FULL, PROMPT),
-                    "github.com/brettwooldridge/HikariCP, the sources of release 7.1.0"));
+                    "github.com/brettwooldridge/HikariCP, the sources of release 7.1.0"),
+            new ClientPreset(
+                    "pgx",
+                    "5.14.1",
+                    null,
+                    new DriverTimers(2 * MINUTE, TCP),
+                    new LibraryPool(4, 60 * MINUTE, 0, NONE, 30 * MINUTE, TCP, LIFO, ON_DEMAND, PGX),
+                    "github.com/jackc/pgx at bdcd0ac0, pgxpool"));
+
+    /** Newer versions of a library come first. */
+    static final List<ClientPreset> ALL = Stream.concat(
+                    LATEST.stream(), LATEST.stream().flatMap(ClientPreset::earlier))
+            .toList();
+
+    /** Returns the earlier releases of this library that have the same retries, timers and pool. */
+    private Stream<ClientPreset> earlier() {
+        List<String> versions = switch (name) {
+            case "dsql-jdbc" -> List.of("1.5.0");
+            case "dsql-pgx" -> List.of("0.5.0", "0.4.0");
+            case "dsql-php-pdo" -> List.of("0.1.2", "0.1.1");
+            case "dsql-node-postgres" -> List.of("0.1.9");
+            case "dsql-postgres-js" -> List.of("0.3.1", "0.3.0");
+            case "dsql-sqlx" -> List.of("0.2.2");
+            default -> List.of();
+        };
+        return versions.stream().map(each -> new ClientPreset(name, each, retry, driver, pool, source));
+    }
 
     private static RetrySpec conflicts(int attempts, long baseMillis, long capMillis, double jitterShare) {
         return new RetrySpec(

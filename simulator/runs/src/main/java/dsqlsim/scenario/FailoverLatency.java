@@ -108,6 +108,7 @@ final class FailoverLatency {
         boolean savesRoundTrip = requests > 2 && workload.client().beginsWithStatement();
         double nanos = requests * (roundTrip + mean(server + "statement-time"))
                 - (savesRoundTrip ? roundTrip : 0)
+                + (workload.client().describesStatements() ? statements * roundTrip : 0)
                 + Math.min(statements, writes) * mean(server + "write-time")
                 + writes * mean(server + "row-time");
         if (dsql) {

@@ -20,6 +20,12 @@ public record ClientSpec(
         libraries = List.copyOf(libraries);
     }
 
+    /** Returns true if the driver describes each statement in a round trip before it runs it, as DSQL's pgx connector does since 0.5.0. */
+    public boolean describesStatements() {
+        String driver = libraries.isEmpty() ? "" : libraries.get(libraries.size() - 1);
+        return driver.startsWith("dsql-pgx@") && !driver.equals("dsql-pgx@0.4.0");
+    }
+
     /** A client whose workload states its pool size. */
     public ClientSpec(List<String> libraries, RetrySpec retry, ConnectionsSpec connections) {
         this(libraries, retry, connections, PoolOrigin.of(PoolOrigin.PoolSource.STATED, connections.pool()), false);

@@ -108,6 +108,7 @@ final class Transaction extends Chain.ChainLink<Transaction> {
                 at.spec().autocommit() && plan.statements == 1 && plan.workNanos == 0 && plan.pauseBefore(0) == 0;
         attempt.beginsWithStatement =
                 at.spec().client().beginsWithStatement() && !attempt.autocommit && plan.statements > 0;
+        attempt.describesStatements = at.spec().client().describesStatements();
         at.observer().started(attempt);
         if (at.bug() == PlantedBug.TIMEOUT_INCLUDES_THE_WAIT) {
             startTimer(at.spec().timeoutNanos(), workload.timeouts());

@@ -85,7 +85,7 @@ class ClientPresetTest {
     @Test
     void theManualListsEveryLibraryWithItsAttempts() throws IOException, InvalidScenario {
         String page = Files.readString(Path.of("../../docs/clients.md"));
-        for (ClientPreset each : ClientPreset.ALL) {
+        for (ClientPreset each : ClientPreset.LATEST) {
             int attempts = read("client: " + each.id()).retry().attempts();
             assertThat(page).contains("| `" + each.name() + "` | " + each.version() + " | " + attempts + " |");
             assertThat(each.source()).startsWith("github.com/");

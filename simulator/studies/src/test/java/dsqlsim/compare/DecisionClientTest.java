@@ -59,7 +59,7 @@ class DecisionClientTest {
                     .isFalse();
             assertThat(DecisionClient.notes(each))
                     .containsOnly(
-                            "the results assume the client dsql-sqlx@0.2.2, with a timeout of 2s and a pool that fits the load");
+                            "the results assume the client dsql-sqlx@0.2.3, with a timeout of 2s and a pool that fits the load");
         }
     }
 

@@ -19,7 +19,8 @@ final class ClientGenerator {
             "dsql-python",
             "dsql-node-postgres",
             "dsql-postgres-js",
-            "dsql-sqlx");
+            "dsql-sqlx",
+            "pgx");
 
     private ClientGenerator() {}
 
