@@ -5,6 +5,7 @@ import dsqlsim.render.study.ValidationReport.ValidationRow;
 import dsqlsim.run.ModelOrigin;
 import dsqlsim.run.conclude.ModelId;
 import dsqlsim.run.conclude.ProgramVersion;
+import dsqlsim.text.Figures;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class ValidationMarkdown {
                 + etcdCount(rows)
                 + fieldErrors(rows, "field", "to which nothing was fitted")
                 + fieldErrors(rows, "field-fitted", "to which a default was fitted")
-                + "\n" + sizes(rows.size(), small) + " Seeds: " + list(of.seeds()) + "." + models(rows) + "\n";
+                + "\n" + sizes(rows.size(), small) + (of.seeds().size() == 1 ? " The seed was " : " The seeds were ") + list(of.seeds()) + "." + models(rows) + "\n";
     }
 
     private static boolean isOfEtcd(ValidationRow row) {
@@ -199,14 +200,23 @@ public final class ValidationMarkdown {
                         List.of(
                                 row.title(),
                                 row.what(),
-                                row.expected(),
+                                rounded(row.expected(), row),
                                 row.kind().equals("field") ? "no" : "yes",
-                                row.measured(),
+                                row.value() == null ? row.measured() : rounded(row.measured(), row),
                                 String.format(Locale.ROOT, "%.2f", errorFactor(row))),
                         bias(row) + (row.holds() ? "" : ", **out of tolerance**"));
             }
         }
         return page.toString();
+    }
+
+    /** Rounds a figure with its unit to three digits. An abort rate becomes a percentage. */
+    private static String rounded(String figure, ValidationRow row) {
+        String[] parts = figure.split(" ", 2);
+        double number = Double.parseDouble(parts[0]);
+        return row.what().equals("abort rate")
+                ? Figures.share(number)
+                : Figures.digits(number) + (parts.length > 1 ? " " + parts[1] : "");
     }
 
     /** More is better for a rate, and less for everything else. */
