@@ -2,7 +2,8 @@ package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.api.Dsqlsim;
+import dsqlsim.cli.CommandAnswer;
+import dsqlsim.kit.Dsqlsim;
 import dsqlsim.report.CostEstimate;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
