@@ -276,7 +276,7 @@ public final class DiffReport {
                     RunRows.cell(expectations(outcome.b()), text, true),
                     judgement(EXPECTATION + text)));
         }
-        rows.add(row("Monthly cost", "cost", each -> Figures.value(each.cost(), "USD")));
+        rows.add(row("Monthly cost", "cost", each -> each.costRange().text()));
         return rows;
     }
 

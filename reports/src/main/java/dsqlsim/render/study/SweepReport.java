@@ -39,6 +39,7 @@ import dsqlsim.text.Figures;
 import dsqlsim.words.Tone;
 import dsqlsim.words.Words;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
@@ -108,7 +109,7 @@ public final class SweepReport {
         Map<List<SummaryLine>, List<Double>> prices = new HashMap<>(); // Looked up, never iterated.
         for (Point point : sweep.points()) {
             prices.computeIfAbsent(unpricedSystem(point.summary().worst()), absent -> new ArrayList<>())
-                    .add(point.summary().cost());
+                    .addAll(Arrays.asList(point.summary().details().leastCost(), point.summary().cost()));
         }
         for (Point point : first(sweep.points())) {
             RunAccount worst = point.summary().worst();
@@ -550,7 +551,7 @@ public final class SweepReport {
             table.figure("RTO", point -> PeriodTable.text(point.summary().downtime()))
                     .figure("Data loss", SweepReport::loss);
         }
-        Function<Point, String> cost = point -> Figures.value(point.summary().cost(), "USD");
+        Function<Point, String> cost = point -> point.summary().costRange().text();
         boolean priced = sweep.points().stream().anyMatch(each -> each.summary().cost() != null);
         if (priced
                 && (rows.isEmpty()

@@ -64,7 +64,7 @@ public record Replications(
         List<Scalar> all = new ArrayList<>(scalars);
         if (summary != null) {
             all.replaceAll(
-                    summary.with(new StudySummary.FirstRun(List.of(), List.of(), estimate, null, null))::widened);
+                    summary.with(new StudySummary.FirstRun(List.of(), List.of(), estimate, null, null, null))::widened);
         }
         return new Replications(count, all, outages, states, summary);
     }

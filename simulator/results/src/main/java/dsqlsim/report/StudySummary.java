@@ -80,6 +80,7 @@ public record StudySummary(
      * @param estimate the sampling of the run; null unless it is an estimate
      * @param attempts the attempts that committed or aborted, by phase and by {@code workload/transaction}; null in older files
      * @param expectations the verdict on each expectation; empty up to 0.10.0
+     * @param leastCost the monthly cost with the cheapest instances that carry the load; null unless an unstated size makes the cost a range
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record FirstRun(
@@ -87,7 +88,8 @@ public record StudySummary(
             List<String> warnings,
             RunEstimate estimate,
             Map<String, Long> attempts,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExpectationResult> expectations) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ExpectationResult> expectations,
+            @JsonProperty("least-cost") Double leastCost) {
         public FirstRun {
             expectations = Frozen.list(expectations);
         }
@@ -163,7 +165,7 @@ public record StudySummary(
     public static StudySummary of(
             RunResult of, List<WorkloadStates> states, Extent downtime, Extent dataAtRisk, Double cost) {
         FirstRun first =
-                new FirstRun(states, of.warnings(), of.run().estimate(), attemptsByPart(of), of.expectations());
+                new FirstRun(states, of.warnings(), of.run().estimate(), attemptsByPart(of), of.expectations(), of.cost() == null ? null : of.cost().leastTotal());
         StudySummary stated = of.replications().summary() != null
                 ? of.replications().summary()
                 : ofOneRun(of, downtime, dataAtRisk, cost);
@@ -316,7 +318,12 @@ public record StudySummary(
     }
 
     public FirstRun details() {
-        return first == null ? new FirstRun(List.of(), List.of(), null, null, null) : first;
+        return first == null ? new FirstRun(List.of(), List.of(), null, null, null, null) : first;
+    }
+
+    /** Returns the monthly cost, from the cheapest size to the simulated one. */
+    public CostRange costRange() {
+        return CostRange.of(details().leastCost, cost);
     }
 
     /** Returns the real transactions that a simulated one stands for. */
@@ -423,7 +430,7 @@ public record StudySummary(
             }
             pooled.add(new WorkloadStates(each.workload(), each.pool(), periods));
         }
-        return with(new FirstRun(pooled, details().warnings, details().estimate, details().attempts, expectations));
+        return with(new FirstRun(pooled, details().warnings, details().estimate, details().attempts, expectations, details().leastCost));
     }
 
     /** Returns the metrics of a single run, together with its downtime and its data at risk. */

@@ -63,7 +63,7 @@ class SettingConditionTest {
     /** Settings that only a command, a fault, the parser or one item of the bill reads. */
     private static final String READ_ELSEWHERE =
             "(assess|risk|measure|catalog|faults|operator|compare|lifecycle|cost)[.].*|network.(detour.*|nearby-clients)"
-                    + "|scaling.(initial-utilization|partition-size)|aurora.acu-connections.*";
+                    + "|scaling.(initial-utilization|partition-size)|aurora.acu-(connections.*|per-processor|utilization)";
 
     /** Settings that a run reads only if the scenario sets them. */
     private static final String READ_IF_SET =

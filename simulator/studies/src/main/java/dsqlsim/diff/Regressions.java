@@ -7,6 +7,7 @@ import dsqlsim.metric.MetricCatalog;
 import dsqlsim.metric.ReplicationScalars;
 import dsqlsim.render.summary.Summarizer;
 import dsqlsim.report.BaselineOutcome;
+import dsqlsim.report.CostRange;
 import dsqlsim.report.DiffOutcome;
 import dsqlsim.report.DiffOutcome.ChangeKind;
 import dsqlsim.report.DiffOutcome.JudgedChange;
@@ -167,6 +168,14 @@ public final class Regressions {
         return renamed == null ? metric : metric.substring(0, start) + renamed + metric.substring(end);
     }
 
+    /** Returns true if an unstated size decides which side costs more. Two runs of one architecture share its default size. */
+    private boolean dependsOnSize() {
+        List<StudySummary> sides = List.of(test.a().summary(), test.b().summary());
+        boolean shared = before.run().architecture().equals(now.run().architecture())
+                && sides.stream().allMatch(each -> each.details().leastCost() != null);
+        return !shared && CostRange.contenders(sides, StudySummary::costRange).size() > 1;
+    }
+
     private void figure(String name) {
         Metric metric = MetricCatalog.ofValue(name).orElse(null);
         SampledRuns a = test.a();
@@ -182,7 +191,7 @@ public final class Regressions {
         }
         directed &= !name.startsWith(COMMIT_WAIT) || reachesClients(name) || reachesClients(COMMIT_WAIT + "mean");
         boolean byChance = backlog.explains(name);
-        int trend = byChance || followsLength(metric) ? 0 : test.trend(name);
+        int trend = byChance || followsLength(metric) || (name.equals("cost") && dependsOnSize()) ? 0 : test.trend(name);
         boolean open = a.isOpen(name) || b.isOpen(name);
         double slack = List.of("s", "share").contains(metric.unit().symbol()) ? 0.001 : 1;
         double tolerated = metric.topic() == Topic.LOSS ? 0 : Math.max(slack, tolerance * Math.abs(a.mean(name)));
