@@ -104,7 +104,7 @@ class OrphanedLocksTest {
                 tables: {counter: {key: [1..1]}}
                 settings: {engine.lock-timeout: 3s}
                 workload:
-                  - {name: dead, zone: us-east-1c, arrivals: {clients: 1}, timeout: 5s, application: {standby: none},
+                  - {name: dead, zone: us-east-1c, clients: 1, timeout: 5s, application: {standby: none},
                      transactions: [{name: hold, steps: [update: counter(1), work: 1s]}]}
                   - {name: other, zone: us-east-1a, arrivals: 1/s, timeout: 5s, retry: none,
                      transactions: [{name: bump, steps: [update: counter(1)]}]}

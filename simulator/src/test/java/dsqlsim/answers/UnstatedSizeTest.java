@@ -17,22 +17,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class UnstatedSizeTest {
     private static String system(String architecture, int rate, String settings) {
+        String regions = architecture.equals("active-active-lww") ? "us-east-1, us-east-2" : "us-east-1";
         return """
                 dsqlsim: 1
                 duration: 3s
                 warmup: 1s
                 repeat: 1
-                topology: {architecture: %s, regions: [us-east-1]}
+                topology: {architecture: %s, regions: [%s]}
                 settings: {%s}
-                workload: [{name: app, arrivals: %d/s, transactions: {reads: 2, writes: 2}}]
-                """.formatted(architecture, settings, rate);
+                workload: [{name: app, region: us-east-1, arrivals: %d/s, transactions: {reads: 2, writes: 2, statements: 4}}]
+                """.formatted(architecture, regions, settings, rate);
     }
 
     /** With statements of 4 ms, 200 transactions a second keep more than three processors busy. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             aurora-multi-az   | 100 | cost.row-size: 1KiB                  | aurora.acu-range: 0.5..16
-            aurora-multi-az   | 100 | aurora.driver: proxy                 | engine.capacity: 2
+            aurora-multi-az   | 100 | aurora.driver: proxy                 | aurora.acu-range: 0.5..16
             aurora-multi-az   | 200 | engine.statement-time: 4ms           | engine.capacity: 4
             rds-multi-az      | 100 | cost.row-size: 1KiB                  | engine.capacity: 2
             self-managed      | 200 | engine.statement-time: 4ms           | engine.capacity: 4

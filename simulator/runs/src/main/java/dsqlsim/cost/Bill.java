@@ -159,10 +159,11 @@ public final class Bill {
         double statements = usage.statements() / usage.seconds();
         double busy;
         if (activeActive) {
-            // All replicas share the requests, which include each BEGIN and COMMIT.
+            // The replicas of one region share the requests, which include each BEGIN and COMMIT.
             busy = (statements + 2.0 * usage.commits() / usage.seconds())
                     * settings.distribution("active-active-lww.request-time").mean()
                     / 1e9
+                    * (footprint.sentTo() + 1)
                     / footprint.machines();
         } else {
             busy = AcuRange.busyProcessors(

@@ -15,10 +15,10 @@ class DescribedStatementsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            dsql-single-region | dsql-pgx       | transactions: {reads: 2, writes: 1}               | 3
+            dsql-single-region | dsql-pgx       | transactions: {reads: 2, writes: 1, statements: 3} | 3
             dsql-single-region | dsql-pgx@0.5.0 | transactions: {writes: 1}, autocommit: true       | 1
-            aurora-multi-az    | dsql-pgx@0.6.0 | transactions: {writes: 2}, begin: with-statement  | 2
-            aurora-multi-az    | pgx            | transactions: {writes: 2}                         | 0
+            aurora-multi-az    | dsql-pgx@0.6.0 | transactions: {writes: 2, statements: 2}, begin: with-statement | 2
+            aurora-multi-az    | pgx            | transactions: {writes: 2, statements: 2} | 0
             """)
     void eachStatementAddsARoundTrip(String architecture, String client, String keys, int trips)
             throws InvalidScenario {
