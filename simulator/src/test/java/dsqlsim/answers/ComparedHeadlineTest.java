@@ -27,7 +27,8 @@ class ComparedHeadlineTest {
         String all = "--architectures=aurora-multi-az,self-managed,dsql-single-region";
 
         assertThat(answer(LIGHT, "compare", all))
-                .contains("The cost of aurora-multi-az and self-managed assumes up to 16 vCPUs", "1 machine of 16 vCPUs");
+                .contains(
+                        "The cost of aurora-multi-az and self-managed assumes up to 16 vCPUs", "1 machine of 16 vCPUs");
         assertThat(answer(LIGHT, "compare", all, "--set=engine.capacity=4")).doesNotContain("vCPUs per instance");
         assertThat(answer(LIGHT, "compare", all, "--set=cost.aurora-instance-price=0.26"))
                 .contains("The cost of self-managed assumes", "2 provisioned instances of 16 vCPUs (the default");

@@ -178,7 +178,10 @@ final class FirstPage {
                 ? ""
                 : start + " about " + result.own().costRange().text() + " a month"
                         + (noPlan ? " without a backup plan" : "") + backups + "."
-                        + (instances == null ? "" : (result.own().leastCost() == null ? " That is for " : " The upper end is for ") + instances + ".");
+                        + (instances == null
+                                ? ""
+                                : (result.own().leastCost() == null ? " That is for " : " The upper end is for ")
+                                        + instances + ".");
     }
 
     static boolean countsApplication(List<MatrixCell> column) {

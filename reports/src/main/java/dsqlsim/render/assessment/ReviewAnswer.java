@@ -154,7 +154,8 @@ final class ReviewAnswer {
         } else if (cost == null
                 || others.stream()
                         .map(ReviewColumn::system)
-                        .anyMatch(each -> each.cost() == null || each.costRange().least() < cost)) {
+                        .anyMatch(
+                                each -> each.cost() == null || each.costRange().least() < cost)) {
             reason = "It meets the objectives";
         } else {
             reason = "It is the cheapest design that "

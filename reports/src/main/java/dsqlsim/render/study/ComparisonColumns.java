@@ -148,7 +148,8 @@ public final class ComparisonColumns {
         }
         columns.add(new SummaryColumn(ColumnKind.LATENCY, "Commit p50", this::latency));
         if (ran.stream().anyMatch(each -> each.costMonth() != null)) {
-            columns.add(new SummaryColumn("Monthly cost", each -> comparison.costOf(each).text()));
+            columns.add(new SummaryColumn(
+                    "Monthly cost", each -> comparison.costOf(each).text()));
         }
         return columns;
     }

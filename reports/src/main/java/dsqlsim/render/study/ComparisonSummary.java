@@ -259,9 +259,11 @@ public final class ComparisonSummary {
         if (design.equals(best)) {
             return " It" + risk;
         }
-        String prices = comparison.costOf(design).text() + " against " + comparison.costOf(best).text();
+        String prices = comparison.costOf(design).text() + " against "
+                + comparison.costOf(best).text();
         String verb = comparison.costOf(design).most() < comparison.costOf(best).least() ? " is" : " can be";
-        return " " + name(design) + (cheaper ? verb + " cheaper (" + prices + " a month)" : " passes too") + ", but" + risk;
+        return " " + name(design) + (cheaper ? verb + " cheaper (" + prices + " a month)" : " passes too") + ", but"
+                + risk;
     }
 
     /** Returns a sentence on an architecture that misses only because of a partial failure; empty without one. */

@@ -109,7 +109,9 @@ public final class SweepReport {
         Map<List<SummaryLine>, List<Double>> prices = new HashMap<>(); // Looked up, never iterated.
         for (Point point : sweep.points()) {
             prices.computeIfAbsent(unpricedSystem(point.summary().worst()), absent -> new ArrayList<>())
-                    .addAll(Arrays.asList(point.summary().details().leastCost(), point.summary().cost()));
+                    .addAll(Arrays.asList(
+                            point.summary().details().leastCost(),
+                            point.summary().cost()));
         }
         for (Point point : first(sweep.points())) {
             RunAccount worst = point.summary().worst();

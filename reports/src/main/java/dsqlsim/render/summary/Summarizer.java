@@ -264,7 +264,8 @@ public final class Summarizer {
                 ? ""
                 : "about " + CostRange.of(result.cost().leastTotal(), cost()).text() + " a month"
                         + BilledInstances.of(result.cost().items())
-                                .map(each -> (result.cost().leastTotal() == null ? " for " : ", simulated with ") + each)
+                                .map(each ->
+                                        (result.cost().leastTotal() == null ? " for " : ", simulated with ") + each)
                                 .orElse("");
         if (inputs == null) {
             add(lines, "Cost", cost);

@@ -22,7 +22,8 @@ public final class BilledInstances {
 
     /** Returns the instances at both ends of a cost's range, or those of its only figure. */
     public static Optional<String> ofRange(CostEstimate cost) {
-        return of(cost.items()).map(each -> cost.leastSize() == null ? each : "from " + cost.leastSize() + " to " + each);
+        return of(cost.items())
+                .map(each -> cost.leastSize() == null ? each : "from " + cost.leastSize() + " to " + each);
     }
 
     /** Returns the vCPUs of each instance, if the bill depends on them and the scenario states none. */

@@ -44,7 +44,12 @@ public record ConfirmedVerdicts(Confirmation confirmation) {
     public StudySummary in(StudySummary stated) {
         StudySummary.FirstRun first = stated.details();
         StudySummary judged = stated.with(new StudySummary.FirstRun(
-                first.states(), first.warnings(), first.estimate(), first.attempts(), in(first.expectations()), first.leastCost()));
+                first.states(),
+                first.warnings(),
+                first.estimate(),
+                first.attempts(),
+                in(first.expectations()),
+                first.leastCost()));
         return confirmation
                 .deciding()
                 .filter(each -> stated.severity() == 0 || each.doubt() == null)

@@ -164,8 +164,13 @@ public record StudySummary(
     /** Summarizes a result of any release. */
     public static StudySummary of(
             RunResult of, List<WorkloadStates> states, Extent downtime, Extent dataAtRisk, Double cost) {
-        FirstRun first =
-                new FirstRun(states, of.warnings(), of.run().estimate(), attemptsByPart(of), of.expectations(), of.cost() == null ? null : of.cost().leastTotal());
+        FirstRun first = new FirstRun(
+                states,
+                of.warnings(),
+                of.run().estimate(),
+                attemptsByPart(of),
+                of.expectations(),
+                of.cost() == null ? null : of.cost().leastTotal());
         StudySummary stated = of.replications().summary() != null
                 ? of.replications().summary()
                 : ofOneRun(of, downtime, dataAtRisk, cost);
@@ -430,7 +435,8 @@ public record StudySummary(
             }
             pooled.add(new WorkloadStates(each.workload(), each.pool(), periods));
         }
-        return with(new FirstRun(pooled, details().warnings, details().estimate, details().attempts, expectations, details().leastCost));
+        return with(new FirstRun(
+                pooled, details().warnings, details().estimate, details().attempts, expectations, details().leastCost));
     }
 
     /** Returns the metrics of a single run, together with its downtime and its data at risk. */

@@ -1,7 +1,7 @@
 package dsqlsim.cost;
 
-import dsqlsim.diagnosis.BilledInstances;
 import dsqlsim.architecture.Deployment.Footprint;
+import dsqlsim.diagnosis.BilledInstances;
 import dsqlsim.kernel.LoadScale;
 import dsqlsim.ledger.AcuRange;
 import dsqlsim.ledger.DataSize;
@@ -232,8 +232,9 @@ public final class Bill {
         boolean priced = settings.overridden(PROVISIONED_PRICE) && settings.number(PROVISIONED_PRICE) > 0;
         boolean provisioned = range.isEmpty() && (priced || rds.isRds() || hasSize());
         // RDS Proxy bills a provisioned instance by processor, at the price of an ACU.
-        double units =
-                provisioned ? provisioned(priced, processors.getAsDouble()) : range.map(this::scaling).orElseGet(this::sizedByLoad);
+        double units = provisioned
+                ? provisioned(priced, processors.getAsDouble())
+                : range.map(this::scaling).orElseGet(this::sizedByLoad);
         if (settings.overridden("aurora.driver")
                 && settings.text("aurora.driver").equals("proxy")) {
             int least = provisioned ? LEAST_VCPU : PROXY_LEAST_ACU;

@@ -191,7 +191,8 @@ public final class Regressions {
         }
         directed &= !name.startsWith(COMMIT_WAIT) || reachesClients(name) || reachesClients(COMMIT_WAIT + "mean");
         boolean byChance = backlog.explains(name);
-        int trend = byChance || followsLength(metric) || (name.equals("cost") && dependsOnSize()) ? 0 : test.trend(name);
+        int trend =
+                byChance || followsLength(metric) || (name.equals("cost") && dependsOnSize()) ? 0 : test.trend(name);
         boolean open = a.isOpen(name) || b.isOpen(name);
         double slack = List.of("s", "share").contains(metric.unit().symbol()) ? 0.001 : 1;
         double tolerated = metric.topic() == Topic.LOSS ? 0 : Math.max(slack, tolerance * Math.abs(a.mean(name)));

@@ -63,7 +63,8 @@ public final class ValidationMarkdown {
                 + etcdCount(rows)
                 + fieldErrors(rows, "field", "to which nothing was fitted")
                 + fieldErrors(rows, "field-fitted", "to which a default was fitted")
-                + "\n" + sizes(rows.size(), small) + (of.seeds().size() == 1 ? " The seed was " : " The seeds were ") + list(of.seeds()) + "." + models(rows) + "\n";
+                + "\n" + sizes(rows.size(), small) + (of.seeds().size() == 1 ? " The seed was " : " The seeds were ")
+                + list(of.seeds()) + "." + models(rows) + "\n";
     }
 
     private static boolean isOfEtcd(ValidationRow row) {
