@@ -5,6 +5,7 @@ import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Outage;
 import dsqlsim.fault.Partition;
 import dsqlsim.ledger.Preset;
+import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Settings;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.FaultWindow;
