@@ -48,8 +48,8 @@ class OrphanedLocksTest {
         assertThat(forwarded("--set=duration=500s")).startsWith("FAIL");
 
         String paused = "--set=faults=[{at: 10s, pause: {role: application, zone: eu-west-1b}}]";
-        assertThat(scripted(paused)).contains("set 'duration: 8040s'").doesNotContain("engine.keepalive");
-        assertThat(scripted(paused, "--set=duration=8040s")).startsWith("FAIL");
+        assertThat(scripted(paused)).contains("set 'duration: 8050s'").doesNotContain("engine.keepalive");
+        assertThat(scripted(paused, "--set=duration=8050s")).startsWith("FAIL");
     }
 
     /** The client gives up its connection after 15 s, but the server's keep-alive takes 50 s. */

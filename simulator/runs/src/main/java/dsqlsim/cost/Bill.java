@@ -53,7 +53,6 @@ public final class Bill {
     private final DataSize data;
     private final RdsDeployment rds;
     private final boolean server;
-    private final boolean activeActive;
     private final boolean planned;
     private final boolean readsOnReaders;
     private final double month;
@@ -79,7 +78,6 @@ public final class Bill {
                 ? RdsDeployment.of(architecture, settings::text)
                 : RdsDeployment.NONE;
         server = oneRegion && footprint.compute() == Footprint.Compute.INSTANCES;
-        activeActive = architecture.equals("active-active-lww");
         planned = StatedBackups.hasPlan(settings, server) || rds.replicatesLog(settings::text);
         month = settings.nanos("cost.month") / 1e9;
         times = month / usage.seconds();
@@ -158,8 +156,8 @@ public final class Bill {
     private double leastProcessors() {
         double statements = usage.statements() / usage.seconds();
         double busy;
-        if (activeActive) {
-            // The replicas of one region share the requests, which include each BEGIN and COMMIT.
+        if (footprint.compute() == Footprint.Compute.INSTANCES && !server) {
+            // The active replicas of one region share the requests, which include each BEGIN and COMMIT.
             busy = (statements + 2.0 * usage.commits() / usage.seconds())
                     * settings.distribution("active-active-lww.request-time").mean()
                     / 1e9

@@ -201,9 +201,9 @@ public final class ValidationMarkdown {
                         List.of(
                                 row.title(),
                                 row.what(),
-                                rounded(row.expected(), row),
+                                rounded(row.expected()),
                                 row.kind().equals("field") ? "no" : "yes",
-                                row.value() == null ? row.measured() : rounded(row.measured(), row),
+                                row.value() == null ? row.measured() : rounded(row.measured()),
                                 String.format(Locale.ROOT, "%.2f", errorFactor(row))),
                         bias(row) + (row.holds() ? "" : ", **out of tolerance**"));
             }
@@ -211,11 +211,11 @@ public final class ValidationMarkdown {
         return page.toString();
     }
 
-    /** Rounds a figure with its unit to three digits. An abort rate becomes a percentage. */
-    private static String rounded(String figure, ValidationRow row) {
+    /** Rounds a figure with its unit to three digits. A fraction without a unit becomes a percentage. */
+    private static String rounded(String figure) {
         String[] parts = figure.split(" ", 2);
         double number = Double.parseDouble(parts[0]);
-        return row.what().equals("abort rate")
+        return parts.length == 1 && number > 0 && number < 1
                 ? Figures.share(number)
                 : Figures.digits(number) + (parts.length > 1 ? " " + parts[1] : "");
     }
