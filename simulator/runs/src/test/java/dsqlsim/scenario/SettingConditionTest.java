@@ -48,7 +48,7 @@ class SettingConditionTest {
             aurora-global; TWO; FAILOVER; workload.app.application={standby: us-east-2, switch: accelerator}
             aurora-global; TWO; FAILOVER; aurora.driver=wrapper; aurora-global.db-rpo=20s; aurora-global.write-forwarding=session; aurora-global.endpoint=regional; monitoring=[{region: us-east-2, watches: us-east-1}]
             aurora-global; TWO; FAILOVER; aurora.acu-range=0.5..64
-            self-managed; backup.every=1h; engine.max-connections=500
+            self-managed; backup.every=1h; engine.max-connections=500; self-managed.keepalive=1h
             self-managed; self-managed.standby=sync; operator.decision-time=1s
             self-managed; self-managed.standby=sync; self-managed.failover=automatic
             self-managed; self-managed.standby=async; self-managed.failover=automatic; self-managed.proxy=off; self-managed.agent-restart-time=1s; self-managed.agent-promote-time=1s
@@ -68,7 +68,7 @@ class SettingConditionTest {
     /** Settings that a run reads only if the scenario sets them. */
     private static final String READ_IF_SET =
             "aurora.acu-range|backup.(assumed-size|copy-to|every|retention|start-window)|aurora.planned-dns-update|backup.restore-time"
-                    + "|application.lost-node-time|backup.point-in-time-lag|self-managed.(data-size|detect|decide|promote-time|restart-time)";
+                    + "|application.lost-node-time|engine.keepalive|backup.point-in-time-lag|self-managed.(data-size|detect|decide|promote-time|restart-time)";
 
     static Stream<List<String>> systems() {
         return SYSTEMS.lines().map(line -> List.of(("topology.architecture=" + line).split("; ", -1)));
