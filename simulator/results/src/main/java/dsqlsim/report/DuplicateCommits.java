@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The transactions that took effect more than once. No objective judges them, so the headline of every command names them. */
+/** The transactions that took effect more than once. Only an expectation judges them, so the headline of every command names them. */
 public final class DuplicateCommits {
     private static final String CAUSED = " Retries of commits with an unknown outcome caused ";
 

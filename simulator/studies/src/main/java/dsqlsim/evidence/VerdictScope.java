@@ -18,6 +18,14 @@ public final class VerdictScope {
                 scenario.expectations().stream().map(Scenario.Expectation::text).toList());
     }
 
+    /** Does the same for a command that also enforces a {@link DuplicateBan}. */
+    public static List<String> unjudgedBesideBan(Scenario scenario) {
+        return UnjudgedExpectations.warnings(scenario.expectations().stream()
+                .filter(each -> !each.bansDuplicates())
+                .map(Scenario.Expectation::text)
+                .toList());
+    }
+
     /** Returns a note if a zone or region fails, and a workload does not say where its application runs. */
     public static List<Warning> notes(Scenario scenario, List<Action> failures) {
         boolean unplaced = scenario.workloads().stream().anyMatch(each -> each.application() == null);

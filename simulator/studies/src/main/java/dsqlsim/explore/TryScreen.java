@@ -1,6 +1,7 @@
 package dsqlsim.explore;
 
 import dsqlsim.assess.FailureCell;
+import dsqlsim.evidence.DuplicateBan;
 import dsqlsim.evidence.FailureOutcome;
 import dsqlsim.evidence.ShareTest.RunSample;
 import dsqlsim.explore.generator.Draft;
@@ -92,7 +93,7 @@ final class TryScreen {
             }
             // This also tests the copy's limits.
             FailureOutcome outcome = FailureCell.simulate(copy.scenario, awaitsOperator);
-            RunSample sample = outcome.sample();
+            RunSample sample = new DuplicateBan(copy.scenario).sample(outcome, copy.factor == 1);
             boolean roomy = sample.verdict() == Verdict.MET
                     && outcome.judged().verdict() == RunVerdict.MET
                     && sample.used() <= CLEAR_PART;

@@ -122,6 +122,7 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
                     List<String> lines = new ArrayList<>(List.of(share(tried)));
                     lines.addAll(PassEvidence.downtime(evidence));
                     lines.add(PassEvidence.screening(evidence));
+                    lines.removeIf(String::isEmpty);
                     System.out.println(String.join("\n  ", lines).strip());
                 });
             }

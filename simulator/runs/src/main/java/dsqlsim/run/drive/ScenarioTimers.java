@@ -30,7 +30,7 @@ public final class ScenarioTimers {
 
     /** Returns the end of the start-up, in which the pools fill and nothing is judged. An expectation can judge any period. */
     public static long startUpNanos(Scenario scenario) {
-        long end = scenario.expectations().isEmpty() ? START_UP_NANOS : 0;
+        long end = scenario.expectations().equals(scenario.duplicateBans()) ? START_UP_NANOS : 0;
         for (Fault each : scenario.faults()) {
             end = Math.min(end, each.atNanos());
         }

@@ -98,9 +98,9 @@ public final class AttainableObjectives {
         return Optional.empty();
     }
 
-    /** Returns true if the run gives only a lower bound. That does not show that no limit is met. */
+    /** Returns true if the run gives only a lower bound, or a duplicate ended the runs. That does not show that no limit is met. */
     private static boolean isUnmeasured(Symptom symptom) {
-        return (symptom.losesData()
+        return symptom.part() == ObjectivePart.DUPLICATES || (symptom.losesData()
                         ? symptom.effect().dataLoss()
                         : symptom.effect().downtime())
                 .is(ExtentKind.AT_LEAST);

@@ -109,6 +109,7 @@ public record CellMeasurement(
      * @param errors those that ended with an error other than a conflict, also outside an outage
      * @param inDoubt those whose clients never learned whether they committed
      * @param duplicates those that took effect more than once
+     * @param breaksBan true if there was a duplicate, although the file expects none
      * @param aborts the effect's abort rate with its error; null without one
      * @param caveats the run's warnings that its abort rate is inaccurate
      */
@@ -117,6 +118,7 @@ public record CellMeasurement(
             long errors,
             long inDoubt,
             long duplicates,
+            boolean breaksBan,
             AbortSample aborts,
             List<String> caveats) {
         public FailedWork {
@@ -188,7 +190,9 @@ public record CellMeasurement(
         RPO,
 
         /** The file says where the application runs, if the failure takes away its region. */
-        PLACEMENT
+        PLACEMENT,
+        /** No transaction takes effect twice, if the file expects that. */
+        DUPLICATES
     }
 
     /** Returns the measurement of a run that stands for a target, with that target's verdict, data at risk and reason for an unknown verdict. */
@@ -268,8 +272,12 @@ public record CellMeasurement(
         return verdict == null || verdict == Verdict.MET;
     }
 
-    /** A run that does not pass for another reason than data loss, such as a rejected operation, counts against the RTO. */
+    /** A run that does not pass for another reason than data loss or a duplicate, such as a rejected operation, counts against the RTO. */
     public boolean passes(ObjectivePart part) {
+        boolean duplicated = !passes() && evidence != null && evidence.failed().breaksBan();
+        if (part == ObjectivePart.DUPLICATES) {
+            return !duplicated;
+        }
         if (part == ObjectivePart.PLACEMENT || isUnplaced()) {
             return part != ObjectivePart.PLACEMENT || !isUnplaced();
         }
@@ -277,12 +285,12 @@ public record CellMeasurement(
         if (part == ObjectivePart.RPO) {
             return rpoPasses;
         }
-        return (rtoVerdict == null || rtoVerdict == Verdict.MET) && (passes() || !rpoPasses);
+        return (rtoVerdict == null || rtoVerdict == Verdict.MET) && (passes() || !rpoPasses || duplicated);
     }
 
     /** Returns the outage or the loss as a number by which runs can be ranked. */
     public double harm(ObjectivePart part) {
-        if (effect == null) {
+        if (effect == null || part == ObjectivePart.DUPLICATES) {
             return 0;
         }
         if (part == ObjectivePart.RPO) {

@@ -152,7 +152,7 @@ public record CellRun(String text, long seed, RunStyle style, RunRequest request
     String textOf(CellMeasurement measured, String question) {
         YamlMap file = Document.editable(text).put("seed", seed);
         if (measured.verdict() == null) {
-            file.remove("objectives"); // A failure without an effect would leave them untested.
+            file.remove("objectives").remove("expect"); // A failure without an effect would leave them untested.
         } else if (measured.verdict() == Verdict.MET) {
             file.map("settings").put(Scenario.STUDY_SEED, "on");
         }

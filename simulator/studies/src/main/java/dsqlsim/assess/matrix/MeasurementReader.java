@@ -7,6 +7,7 @@ import dsqlsim.assess.matrix.FailureTarget.RunStyle;
 import dsqlsim.diagnosis.ChanceQueueNote;
 import dsqlsim.diagnosis.DetectorNotes;
 import dsqlsim.diagnosis.OutageCause;
+import dsqlsim.evidence.DuplicateBan;
 import dsqlsim.evidence.FailureOutcome;
 import dsqlsim.evidence.ShareTest.CauseKind;
 import dsqlsim.evidence.ShareTest.RunSample;
@@ -158,7 +159,7 @@ public final class MeasurementReader {
         Map<String, Double> parts = longest == null ? Map.of() : longest.parts();
         ObjectiveResult objective = fault.objective();
 
-        RunSample sample = outcome.sample();
+        RunSample sample = new DuplicateBan(scenario).sample(outcome, scale == 1);
         if (fault.findings().rtoFrom() != null && rto != null) {
             String during = degradation != null || rto == 0 ? degradation : "down for " + Figures.duration(rto);
             rto = downtime.seconds();
@@ -381,6 +382,7 @@ public final class MeasurementReader {
                         gaveUp(each -> !isConflict(each) && !each.equals(Outcome.UNKNOWN.label())),
                         gaveUp(Outcome.UNKNOWN.label()::equals),
                         Math.round(scale * outcome.duplicates()),
+                        new DuplicateBan(scenario).isBrokenIn(outcome),
                         aborts,
                         result.doubts().stream()
                                 .filter(each -> each.hasKind(WarningKind.UNCOVERED_CLOCK_ERROR))

@@ -120,9 +120,9 @@ public record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) 
         return evidence() != null && evidence().importDoubt() != null && isUnverified();
     }
 
-    /** Returns true if the target needs a statement of the user, and has no outage or loss to explain. */
+    /** Returns true if the target needs a statement or a decision of the user, and has no outage or loss to explain. */
     public boolean awaitsUser() {
-        return part == ObjectivePart.PLACEMENT || awaitsImportCheck();
+        return part == ObjectivePart.PLACEMENT || part == ObjectivePart.DUPLICATES || awaitsImportCheck();
     }
 
     /** Returns true if the same target now has at most half of the downtime or data loss. */
@@ -211,7 +211,8 @@ public record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) 
 
     /** Returns the objective of a {@link #rowKey} in words. */
     public static String objectiveOf(String rowKey) {
-        return "the " + (rowKey.endsWith(ObjectivePart.RPO.name()) ? "data loss" : "downtime") + " objective for '"
+        String limit = rowKey.endsWith(ObjectivePart.RPO.name()) ? "data loss" : "downtime";
+        return "the " + (rowKey.endsWith(ObjectivePart.DUPLICATES.name()) ? "duplicates" : limit) + " objective for '"
                 + FailureNames.of(rowKey.substring(0, rowKey.lastIndexOf('/'))) + "'";
     }
 
@@ -243,7 +244,7 @@ public record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) 
 
     /** Returns true if the same target now misses a limit that it met. */
     public boolean isWorseIn(CellMeasurement after) {
-        return Stream.of(ObjectivePart.RTO, ObjectivePart.RPO)
+        return Stream.of(ObjectivePart.RTO, ObjectivePart.RPO, ObjectivePart.DUPLICATES)
                 .anyMatch(each -> trial.measured().passes(each) && !after.passes(each));
     }
 

@@ -6,6 +6,7 @@ import dsqlsim.assess.matrix.Symptom;
 import dsqlsim.assess.matrix.TargetTrial;
 import dsqlsim.diagnosis.DetectorNotes;
 import dsqlsim.diagnosis.OutageCause;
+import dsqlsim.evidence.DuplicateBan;
 import dsqlsim.render.narrative.OutageParts;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.RunDoubt;
@@ -63,6 +64,9 @@ public record FindingCause(String kind, String title) {
     public static Optional<FindingCause> observed(Symptom symptom) {
         if (symptom.part() == ObjectivePart.PLACEMENT) {
             return of("application-not-stated", "The file does not say where the application runs");
+        }
+        if (symptom.part() == ObjectivePart.DUPLICATES) {
+            return of("duplicates", DuplicateBan.CAUSE);
         }
         if (symptom.awaitsImportCheck()) {
             RunDoubt doubt = symptom.evidence().importDoubt();
@@ -130,6 +134,9 @@ public record FindingCause(String kind, String title) {
             return worst.evidence().importDoubt().text();
         }
         sentences.add("Case: " + trial.target().label() + ".");
+        if (worst.part() == ObjectivePart.DUPLICATES) {
+            return String.join(" ", sentences) + " The file expects no duplicates.";
+        }
         if (trial.share().met() > 0 && trial.share().runs() > 1) {
             sentences.add("The objective was " + trial.share().text().replace(RunShare.MARGINAL + ": ", "")
                     + (trial.share().marginal() ? ", which is too close to call." : "."));

@@ -1,6 +1,5 @@
 package dsqlsim.assess.remedy;
 
-import dsqlsim.assess.matrix.CellMeasurement.ObjectivePart;
 import dsqlsim.assess.matrix.Symptom;
 import java.util.List;
 import java.util.stream.Stream;
@@ -64,8 +63,10 @@ public final class Remedies {
         if (symptom.awaitsImportCheck()) {
             return List.of();
         }
-        return symptom.part() == ObjectivePart.PLACEMENT
-                ? List.of(new ApplicationStandby())
-                : Stream.concat(UsualSetting.ALL.stream(), ALL.stream()).toList();
+        return switch (symptom.part()) {
+            case PLACEMENT -> List.of(new ApplicationStandby());
+            case DUPLICATES -> List.of(_ -> List.of(UnknownCommits.STOP));
+            case RTO, RPO -> Stream.concat(UsualSetting.ALL.stream(), ALL.stream()).toList();
+        };
     }
 }

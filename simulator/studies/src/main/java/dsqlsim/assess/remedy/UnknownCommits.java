@@ -8,6 +8,13 @@ import java.util.Optional;
 
 /** Keeps advice from committing a transaction twice for clients that already retry commits with an unknown outcome. */
 public final class UnknownCommits {
+    /** The only change that rules out duplicates. Any other can lack them by chance. */
+    static final SystemChange STOP = SystemChange.ofWorkloads(
+            "Stop retrying commits with an unknown outcome (retry.unknown: stop)",
+            SystemChange.ChangeEffort.CLIENT,
+            UnknownCommits::areRepeatedBy,
+            workload -> SystemFile.section(workload, "retry").put("unknown", "stop"));
+
     private UnknownCommits() {}
 
     /**
@@ -31,11 +38,6 @@ public final class UnknownCommits {
         if (caveat(system).isEmpty()) {
             return changes;
         }
-        SystemChange stop = SystemChange.ofWorkloads(
-                "",
-                SystemChange.ChangeEffort.CLIENT,
-                UnknownCommits::areRepeatedBy,
-                workload -> SystemFile.section(workload, "retry").put("unknown", "stop"));
         return changes.stream()
                 .map(each -> new SystemChange(
                         each.words() + ", and stop retrying commits with an unknown outcome"
@@ -46,7 +48,7 @@ public final class UnknownCommits {
                                 + ", retry.unknown: stop)",
                         each.effort(),
                         each.caveat(),
-                        changed -> SystemChange.apply(changed, List.of(each, stop))))
+                        changed -> SystemChange.apply(changed, List.of(each, STOP))))
                 .toList();
     }
 
