@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Generate random scenarios, check each run for safety and liveness violations, and"
                 + " shrink each violation to a small scenario file. With --objectives, search for failures in which"
-                + " SCENARIO misses its objectives.",
+                + " SCENARIO misses its objectives. That search first tries each file in the folder NAME.counterexamples beside NAME.yaml.",
         footer = {
             "",
             "Examples:",
@@ -201,13 +201,20 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
         }
         Exploration exploration = state.otherModel().isEmpty()
                 ? explore(request, totals, state, folder)
-                : new Exploration(request, totals, each -> {});
+                : begun(new Exploration(request, totals, _ -> {}), request, folder);
         ExploreOutput output = new ExploreOutput(spec, request, totals, folder, state, !unshrunk, quiet, json);
         if (!objectives) {
             return output.violations();
         }
-        String command = Reproduction.of("explore", request.base(), seed) + exploration.searchOptions();
-        return output.objectives(exploration, command, html, junit);
+        return output.objectives(exploration, html, junit);
+    }
+
+    /** Tries the kept counterexamples if this is a search of objectives. */
+    private Exploration begun(Exploration exploration, Request request, Path folder) {
+        MissFiles misses = new MissFiles(folder, "miss", Terminal.command(), (error, _) -> {
+            throw new ParameterException(spec.commandLine(), error.getMessage(), error);
+        });
+        return objectives ? exploration.begin(misses, Reproduction.of("explore", request.base(), seed)) : exploration;
     }
 
     // ---- what is asked for
@@ -336,12 +343,7 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
                     }
                 })
                 .by(workers);
-        if (objectives) {
-            exploration.saving(new MissFiles(folder, "miss", Terminal.command(), (error, text) -> {
-                throw new ParameterException(spec.commandLine(), error.getMessage(), error);
-            }));
-        }
-        exploration.run();
+        begun(exploration, request, folder).run();
         progress.close();
         if (out != null) {
             state.write(totals);

@@ -178,7 +178,7 @@ final class JavaGates {
             assertion.run();
             return Optional.empty();
         } catch (AssertionError e) {
-            return Optional.of(e.getMessage());
+            return Optional.of(e.getMessage() + (e.getCause() == null ? "" : e.getCause().getMessage()));
         }
     }
 }

@@ -26,7 +26,7 @@ import net.jqwik.api.lifecycle.PropertyExecutionResult;
 class DocumentedMissTest {
     private static final String PAGE = "java-api.md";
     private static final Pattern SHOWN =
-            Pattern.compile("Objective missed:|Cause:|\\d of \\d other seeds|again:|remedies:");
+            Pattern.compile("Objective missed:|Cause:|\\d of \\d other seeds|again:|remedies:|keep:");
     private static final Pattern SAVED = Pattern.compile("again: dsqlsim run (\\S+)");
 
     @Provide
@@ -56,7 +56,8 @@ class DocumentedMissTest {
         @Override
         public PropertyExecutionResult onFailure(PropertyExecutionResult result) {
             try {
-                compareWithPage(result.throwable().orElseThrow().getMessage());
+                Throwable error = result.throwable().orElseThrow();
+                compareWithPage(error.getMessage() + error.getCause().getMessage());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -2,6 +2,7 @@ package dsqlsim.render.study;
 
 import dsqlsim.render.document.ComposedReport;
 import dsqlsim.render.document.ComposedReport.CommandToRepeat;
+import dsqlsim.render.document.ComposedReport.FileLines;
 import dsqlsim.render.document.ComposedReport.ReportBlock;
 import dsqlsim.render.document.ComposedReport.ReportHead;
 import dsqlsim.render.document.ComposedReport.ReportText;
@@ -38,6 +39,9 @@ public final class SearchReport {
             List<ReportBlock> blocks = new ArrayList<>();
             each.lines().forEach(line -> blocks.add(new ReportText(line)));
             blocks.add(new CommandToRepeat(each.reproduce()));
+            if (each.keep() != null) {
+                blocks.add(new FileLines(List.of("keep: " + each.keep())));
+            }
             sections.add(new Section("finding-" + (sections.size() + 1), each.cause(), "", blocks));
         }
         List<ReportBlock> covered = new ArrayList<>();
@@ -84,7 +88,7 @@ public final class SearchReport {
     public static String junit(SearchResult result) {
         List<JUnitCase> cases = new ArrayList<>();
         for (SearchFinding each : result.findings()) {
-            String detail = String.join("\n", each.lines()) + "\nagain: " + each.reproduce();
+            String detail = String.join("\n", each.lines()) + "\n" + each.commands();
             cases.add(new JUnitCase("findings", each.cause(), Ending.FAILED, each.cause(), detail));
         }
         if (result.findings().isEmpty()) {

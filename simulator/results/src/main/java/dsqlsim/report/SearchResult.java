@@ -25,6 +25,7 @@ import java.util.List;
  * @param seed the seed of the search; null in files of 0.4.0
  * @param warningTexts the warnings, as sentences
  * @param triesWithDuplicates the tries in which a transaction took effect twice; left out if 0, and up to 0.12.0
+ * @param kept the results of the kept counterexamples; left out without any
  */
 @JsonPropertyOrder({"dsqlsim-search", "version", "model", "seed"})
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -45,7 +46,9 @@ public record SearchResult(
         @JsonProperty("warnings") WarningTexts warningTexts,
 
         @JsonProperty("tries-with-duplicates") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-        long triesWithDuplicates) {
+        long triesWithDuplicates,
+
+        KeptTries kept) {
     /** The version of the file that this program writes. */
     public static final int FORMAT = 1;
 
@@ -70,6 +73,31 @@ public record SearchResult(
     public record TargetCoverage(String kind, String target, long passed, long failed) {}
 
     /**
+     * The kept counterexamples of the system. Each one that failed has a finding.
+     *
+     * @param passed the number of those whose pass was confirmed
+     * @param failed the number of those that did not pass, or no longer fit the system
+     */
+    public record KeptTries(int passed, int failed) {
+        /** Returns the counts in a sentence. */
+        public String sentence() {
+            return (failed == 0 ? passed : failed) + " of " + Figures.counted(passed + failed, "kept counterexample")
+                    + (failed == 0 ? " passed." : " failed.");
+        }
+    }
+
+    /** Returns this result with the findings of some kept counterexamples, which come first. */
+    public SearchResult withKept(int files, List<SearchFinding> failed) {
+        List<SearchFinding> all = new ArrayList<>(failed);
+        all.addAll(findings);
+        return files == 0 ? this : new SearchResult(
+                scenario,
+                failed.stream().map(SearchFinding::verdict).reduce(verdict, VerdictRules::worst),
+                runs, unplaced, all, coverage, omitted, limits, reproduce, format, version, model, seed, warningTexts, triesWithDuplicates,
+                new KeptTries(files - failed.size(), failed.size()));
+    }
+
+    /**
      * One cause of misses, with its smallest faults.
      *
      * @param cause the cause in words
@@ -82,6 +110,7 @@ public record SearchResult(
      * @param otherSeedsFailed the number of those that also failed
      * @param reproduce the command that replays the miss
      * @param otherSeedsScaled true if the other seeds ran in the scale model
+     * @param keep the command that keeps the counterexample; left out if it is already kept, and up to 0.13.0
      */
     @JsonPropertyOrder({
         "cause",
@@ -106,7 +135,26 @@ public record SearchResult(
             String reproduce,
 
             @JsonProperty("other-seeds-scaled") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-            boolean otherSeedsScaled) {
+            boolean otherSeedsScaled,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) String keep) {
+
+        /** Returns a finding for which no other seeds were run. */
+        public static SearchFinding of(
+                String cause, boolean violated, Verdict verdict, List<String> details, String reproduce) {
+            return new SearchFinding(cause, violated, verdict, List.of(), details, List.of(), 0, 0, reproduce, false, null);
+        }
+
+        /** Returns this finding with another title, and with the command that keeps it, which may be null. */
+        public SearchFinding with(String title, String keepCommand) {
+            return new SearchFinding(
+                    title, violated, verdict, faults, details, assumptions, otherSeeds, otherSeedsFailed, reproduce, otherSeedsScaled, keepCommand);
+        }
+
+        /** Returns the labelled commands, one on each line. */
+        public String commands() {
+            return "again: " + reproduce + (keep == null ? "" : "\nkeep: " + keep);
+        }
         /** Returns the explanation, without the cause and the command. */
         public List<String> lines() {
             List<String> lines = new ArrayList<>(details);
@@ -137,7 +185,8 @@ public record SearchResult(
     }
 
     public String answer() {
-        return verdicts()
+        return (kept == null ? "" : kept.sentence() + " ")
+                + verdicts()
                 + (triesWithDuplicates == 0
                         ? ""
                         : DuplicateCommits.occurred("in " + Figures.counted(triesWithDuplicates, "generated failure")));

@@ -122,6 +122,14 @@ public final class FailureCell {
         return target.style() == RunStyle.OPERATED;
     }
 
+    /** Returns true for a procedure that the scenario itself describes, such as an upgrade, a restore or a failback. */
+    public boolean isPlanned() {
+        return switch (target.style()) {
+            case MAINTENANCE, RESTORE, FAILBACK -> true;
+            case AUTOMATIC, OPERATED, SURGE -> target.faults().getFirst().has("schema-change");
+        };
+    }
+
     public String kind() {
         return row.name();
     }

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Generates the failures of one system that its objectives cover. Each stays within one failure domain. The kinds take turns at
@@ -127,6 +128,17 @@ final class FailureGenerator implements SystemFailures {
 
     List<TargetedKind> sources() {
         return sources;
+    }
+
+    List<FailureCell> standard() {
+        return standard;
+    }
+
+    /** Returns a cell for each target of a kind. */
+    Stream<FailureCell> cellsOf(String kind) {
+        return sources.stream()
+                .filter(each -> each.kind.equals(kind))
+                .map(each -> each.generator.apply(new KeyedRandom(0)).cell());
     }
 
     /** Returns the kinds that are not generated. */

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps one file {@code miss-N.yaml} or {@code miss-ID_N.yaml} for each finding from its first miss on, so that a job that is stopped still leaves it. A file that
@@ -27,6 +28,7 @@ public final class MissFiles implements MissStore {
     private final String program;
     private final BiConsumer<UnwritableOutputException, String> unwritable;
     private final Map<Integer, Path> files = new TreeMap<>();
+    private final Map<Integer, String> texts = new TreeMap<>();
     private final Set<Path> created = new TreeSet<>();
 
     /** {@code unwritable} receives the error and the text if a file that a command names cannot be written. */
@@ -55,6 +57,13 @@ public final class MissFiles implements MissStore {
         return command(finding, tried.command(), tried.file());
     }
 
+    @Override
+    public @Nullable String keepCommand(int finding, KeptFolder kept) {
+        synchronized (FOLDERS) {
+            return files.containsKey(finding) ? kept.keepCommand(files.get(finding), texts.get(finding)) : null;
+        }
+    }
+
     /** Replaces the file of a finding, and returns a command for it. */
     public String command(int finding, String subcommand, String text) {
         return Reproduction.quoted(program) + " " + subcommand + " "
@@ -70,6 +79,7 @@ public final class MissFiles implements MissStore {
                 FileOutput.makeFolder(folder);
                 FileOutput.write(file, text.getBytes(StandardCharsets.UTF_8));
                 files.put(finding, file);
+                texts.put(finding, text);
                 if (isNew) {
                     created.add(file);
                 }

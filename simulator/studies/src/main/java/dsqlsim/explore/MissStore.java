@@ -1,6 +1,7 @@
 package dsqlsim.explore;
 
 import dsqlsim.explore.GeneratedFailure.FailureTry;
+import org.jspecify.annotations.Nullable;
 
 /** Receives the scenarios of a search's findings. A finding has the number of the try that found it. */
 public interface MissStore {
@@ -12,4 +13,8 @@ public interface MissStore {
 
     /** Receives the final try of a finding, and returns the command that repeats it. */
     String command(int finding, FailureTry tried);
+
+    /** Returns the command that copies the file of a finding into a folder; null if the file could not be written. */
+    @Nullable
+    String keepCommand(int finding, KeptFolder kept);
 }

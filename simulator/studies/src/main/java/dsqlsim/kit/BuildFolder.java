@@ -2,12 +2,14 @@ package dsqlsim.kit;
 
 import dsqlsim.assess.FailureCell;
 import dsqlsim.explore.GeneratedFailure.FailureTry;
+import dsqlsim.explore.KeptFolder;
 import dsqlsim.explore.MissFiles;
 import dsqlsim.explore.MissStore;
 import dsqlsim.run.conclude.Reproduction;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Saves the misses of one test in {@code target/dsqlsim} or {@code build/dsqlsim}. Paths are relative, so commands work on any machine. */
 final class BuildFolder implements MissStore {
@@ -30,6 +32,19 @@ final class BuildFolder implements MissStore {
     /** Writes a scenario to a file that is never replaced, and returns a command for it. */
     static String commandFor(String subcommand, String text) {
         return files(text).command(0, subcommand, text);
+    }
+
+    /** Does the same, and returns the line with the command that keeps that file. */
+    static String keepLine(String text, KeptFolder kept) {
+        MissFiles files = files(text);
+        files.keep(0, text);
+        String command = files.keepCommand(0, kept);
+        return command == null ? "" : "\nkeep: " + command;
+    }
+
+    @Override
+    public @Nullable String keepCommand(int finding, KeptFolder kept) {
+        return files.keepCommand(finding, kept);
     }
 
     @Override

@@ -1,17 +1,25 @@
 package dsqlsim.kit;
 
+import dsqlsim.explore.GeneratedFailure;
 import dsqlsim.explore.GeneratedFailure.FailureTry;
 import dsqlsim.explore.GeneratedFailure.SystemFailures;
+import dsqlsim.explore.KeptFailure;
 import dsqlsim.explore.PassEvidence;
+import dsqlsim.report.DuplicateCommits;
+import dsqlsim.report.SearchResult.KeptTries;
 import dsqlsim.report.Verdict;
+import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
+import dsqlsim.text.Figures;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import net.jqwik.api.Assume;
 import net.jqwik.api.JqwikException;
 import net.jqwik.api.RandomGenerator;
@@ -21,60 +29,76 @@ import net.jqwik.api.lifecycle.Store;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsCollector;
 
-/** Gives jqwik the failures of {@code explore --objectives}, with the same reductions. */
+/** Gives jqwik the kept counterexamples, and then the failures of {@code explore --objectives}, with the same reductions. */
 final class FailureSequence implements RandomGenerator<Dsqlsim> {
     private static final double SLOW_SECONDS = 120;
+
+    /** The key of the evidence under which the tries with a duplicate transaction are counted. */
+    private static final String DUPLICATES = "duplicates";
 
     /** The part of the first try that loads and compiles classes. */
     private static final double WARM_UP_SECONDS = 2;
 
+    private final Scenario system;
     private final SystemFailures failures;
+    private final List<KeptFailure> kept;
 
-    /** The system's {@code expect} list, which the text of a generated failure omits. */
-    private final List<Expectation> expectations;
+    /** The lines of {@code expect} that the property's assertions have judged. */
+    private final Set<String> judged = new ConcurrentSkipListSet<>();
 
     private final int tries;
-    private final boolean estimated;
     private int timedTries;
     private double spentSeconds;
     private double exactSeconds;
     private boolean warned;
     private Random source;
     private long seed;
+
+    /** The number of the next failure. The kept ones have negative numbers. */
     private int number;
 
-    FailureSequence(SystemFailures failures, List<Expectation> expectations, int tries, boolean estimated) {
-        this.expectations = expectations;
+    FailureSequence(Scenario system, SystemFailures failures, List<KeptFailure> kept, int tries) {
+        this.system = system;
+        this.kept = kept;
         this.tries = tries;
-        this.estimated = estimated;
         this.failures = failures;
     }
 
     /**
      * jqwik repeats a property with a new source of randomness, which therefore restarts the sequence. {@code flatMap} does so for every
-     * value, so each further sequence of a property starts at a random place.
+     * value, so each further sequence of a property starts at the next kept failure, or at a random place.
      */
     @Override
     public synchronized Shrinkable<Dsqlsim> next(Random random) {
         if (!random.equals(source)) {
             source = random;
             seed = random.nextLong();
-            number = isFirst(seed) ? 0 : random.nextInt(random.nextBoolean() ? 50 : 1_000);
+            int place = placeOf(seed);
+            number = place <= kept.size() ? place - kept.size() : random.nextInt(random.nextBoolean() ? 50 : 1_000);
         }
-        return new ShrinkableFailure(this, failures.generate(seed, number++), null);
+        GeneratedFailure next = number < 0 ? kept.get(kept.size() + number) : failures.generate(seed, number);
+        number++;
+        return new ShrinkableFailure(this, next, null);
     }
 
-    List<Expectation> expectations() {
-        return expectations;
+    Scenario system() {
+        return system;
     }
 
-    private static boolean isFirst(long seed) {
+    void noteJudged(String line) {
+        judged.add(line);
+    }
+
+    /** Returns the number of sequences that the property began before the one with this seed. */
+    private static int placeOf(long seed) {
         try {
-            return Store.getOrCreate(FailureSequence.class, Lifespan.PROPERTY, () -> seed)
-                            .get()
-                    == seed;
+            Map<Long, Integer> places = Store.<Map<Long, Integer>>getOrCreate(
+                            FailureSequence.class, Lifespan.PROPERTY, TreeMap::new)
+                    .get();
+            places.putIfAbsent(seed, places.size());
+            return places.get(seed);
         } catch (JqwikException e) {
-            return true; // Outside a property, there is no store.
+            return 0; // Outside a property, there is no store.
         }
     }
 
@@ -95,7 +119,7 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
     private String advice(boolean repeated) {
         if (repeated) {
             return "To save the exact runs, call only hasNoViolation() and meetsObjectives().";
-        } else if (!estimated) {
+        } else if (!system.isEstimate()) {
             return "To screen them in the scale model, call estimated() on the scenario.";
         }
         return exactSeconds > spentSeconds / 2
@@ -116,21 +140,50 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
             if (made.verdict() == Verdict.MET) {
                 PassEvidence.add(evidence, PassEvidence.of(made));
             }
+            if (DuplicateCommits.in(made.result().workloads()) > 0) {
+                evidence.merge(DUPLICATES, 1L, Long::sum);
+            }
+            Map<String, Boolean> keptTried = Store.<Map<String, Boolean>>getOrCreate(
+                            KeptFailure.class, Lifespan.PROPERTY, TreeMap::new)
+                    .get();
+            kept.forEach(each -> keptTried.putIfAbsent(each.label(), false));
+            keptTried.replace(target, true);
             if (tried.isEmpty()) {
                 // jqwik calls this once, after the property has passed.
-                report.coverage(unused -> {
-                    List<String> lines = new ArrayList<>(List.of(share(tried)));
-                    lines.addAll(PassEvidence.downtime(evidence));
-                    lines.add(PassEvidence.screening(evidence));
-                    lines.removeIf(String::isEmpty);
-                    System.out.println(String.join("\n  ", lines).strip());
-                });
+                report.coverage(_ -> reportPass(tried, keptTried, evidence));
             }
             failures.targets().forEach(each -> tried.putIfAbsent(each, false));
             tried.replace(target, true);
         } catch (JqwikException e) {
             // Outside a property, there is no report.
         }
+    }
+
+    private void reportPass(Map<String, Boolean> targets, Map<String, Boolean> keptTried, Map<String, Long> evidence) {
+        if (keptTried.containsValue(false)) {
+            throw new AssertionError("The property tried only " + Collections.frequency(keptTried.values(), true) + " of "
+                    + Figures.counted(keptTried.size(), "kept counterexample") + ". Raise 'tries'.");
+        }
+        List<String> lines = new ArrayList<>(List.of(share(targets)));
+        if (!keptTried.isEmpty()) {
+            lines.add(new KeptTries(keptTried.size(), 0).sentence());
+        }
+        lines.addAll(PassEvidence.downtime(evidence));
+        lines.add(PassEvidence.screening(evidence));
+        if (evidence.containsKey(DUPLICATES)) {
+            lines.add(DuplicateCommits.occurred("in " + Figures.counted(evidence.get(DUPLICATES), "generated failure"))
+                    .strip());
+        }
+        List<String> unjudged = system.expectations().stream()
+                .map(Expectation::text)
+                .filter(each -> !judged.contains(each))
+                .toList();
+        if (!unjudged.isEmpty()) {
+            lines.add("These lines of 'expect' were not judged: " + String.join("; ", unjudged)
+                    + ". To judge them in an exact run of each try, call meetsExpectations().");
+        }
+        lines.removeIf(String::isEmpty);
+        System.out.println(String.join("\n  ", lines));
     }
 
     private static String share(Map<String, Boolean> targets) {

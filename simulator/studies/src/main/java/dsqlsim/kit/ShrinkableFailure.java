@@ -3,8 +3,10 @@ package dsqlsim.kit;
 import dsqlsim.assess.FailureCell;
 import dsqlsim.explore.GeneratedFailure;
 import dsqlsim.explore.GeneratedFailure.FailureTry;
+import dsqlsim.explore.KeptFailure;
+import dsqlsim.explore.KeptFolder;
 import dsqlsim.kit.RunOutcome.JudgedRun;
-import dsqlsim.kit.RunOutcome.MissedObjectiveError;
+import dsqlsim.kit.RunOutcome.TryOrigin;
 import dsqlsim.render.narrative.Story;
 import dsqlsim.render.summary.Summarizer;
 import dsqlsim.report.PassStatus;
@@ -78,6 +80,10 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
         return ran;
     }
 
+    String label() {
+        return failure.label();
+    }
+
     RunOutcome run(Scenario scenario) {
         long started = System.nanoTime();
         List<String> overrides = scenario.source().overrides();
@@ -97,7 +103,11 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
         boolean replacesExpect = overrides.stream().anyMatch(each -> each.matches("(?s)\\s*expect\\s*=.*"));
         return new RunOutcome(
                 finished(tried, scenario),
-                replacesExpect ? List.of() : sequence.expectations(),
+                new TryOrigin(
+                        label(),
+                        replacesExpect ? List.of() : sequence.system().expectations(),
+                        sequence::noteJudged,
+                        () -> isKept() ? "" : BuildFolder.keepLine(ran, KeptFolder.of(sequence.system()))),
                 !tried.screened()
                         ? null
                         : () -> {
@@ -107,6 +117,10 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
                             recordTime(exact, resumed, true);
                             return finished(exact, scenario);
                         });
+    }
+
+    private boolean isKept() {
+        return failure instanceof KeptFailure;
     }
 
     /** A try that meets its objectives can still fail another assertion, so it is not called a pass. */
@@ -120,7 +134,7 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
     }
 
     private void recordTime(FailureTry tried, long startNanos, boolean repeated) {
-        if (parent == null && tried.cause() == null) {
+        if (parent == null && tried.cause() == null && !isKept()) {
             sequence.slownessWarning((System.nanoTime() - startNanos) / 1e9, tried.screened(), repeated)
                     .ifPresent(System.out::println);
         }
@@ -133,7 +147,7 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
         Supplier<AssertionError> miss = missed ? () -> savedMiss(tried) : null;
         // A miss must not shrink to a failure that only lacks a key.
         if (!missed && parent == null && failure.needsApplication(scenario)) {
-            miss = () -> new MissedObjectiveError(() -> FailureCell.applicationRequest(scenario) + ".");
+            miss = () -> new AssertionError(FailureCell.applicationRequest(scenario) + ".");
         }
         boolean violated = tried.result().verdict() == RunVerdict.VIOLATED;
         return new JudgedRun(
@@ -149,7 +163,7 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
     /** Saves a miss at once, because a job can time out while it shrinks or is explained. */
     private AssertionError savedMiss(FailureTry tried) {
         progress("saved", folder(tried).again(0, tried));
-        return new MissedObjectiveError(() -> message(tried));
+        return MissReport.error(label() + ": " + tried.cause() + ".", () -> message(tried));
     }
 
     private BuildFolder folder(FailureTry tried) {
@@ -163,20 +177,16 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
     }
 
     private String message(FailureTry tried) {
-        String heading = failure.label() + "\n";
         if (superseded) {
-            return heading
-                    + GeneratedFailure.inSearch(
+            return GeneratedFailure.inSearch(
                             Summarizer.summaryOf(tried.result()).headline())
                     + "\nA milder form fails too, and has replaced this one in the saved file.";
         }
         SearchFinding found =
                 failure.explain(tried, shown -> folder(shown).command(0, shown), step -> progress("confirming", step));
-        // A summary explains only downtime that was measured.
-        boolean explained = tried.verdict() == Verdict.MISSED
-                && !Summarizer.summaryOf(tried.result()).cause().isEmpty();
-        return heading + (explained ? "" : tried.cause() + ".\n") + String.join("\n", found.lines()) + "\nagain: "
-                + found.reproduce();
+        String keep = isKept() ? null : folder(tried).keepCommand(0, KeptFolder.of(sequence.system()));
+        return String.join("\n", found.lines()) + "\n"
+                + found.with(found.cause(), keep).commands();
     }
 
     private void progress(String stage, String step) {

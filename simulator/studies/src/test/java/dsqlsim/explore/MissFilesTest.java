@@ -91,10 +91,10 @@ class MissFilesTest {
                         request,
                         new Totals(),
                         now -> assertThat(Files.exists(file)).isEqualTo(now.violated() > 0))
-                .saving(files(folder));
+                .begin(files(folder), "");
         search.run();
         assertThat(file).content().contains("first-fault");
-        search.saved(true, "");
+        search.saved(true);
         assertThat(file).content().contains("region-outage").doesNotContain("first-fault");
         assertThat(folder.toFile().list()).hasSize(1);
     }

@@ -46,6 +46,7 @@ class FailuresOfTest {
         Shrinkable<Dsqlsim> smaller = found.shrink().findFirst().orElseThrow();
         assertThat(smaller.distance()).isLessThan(found.distance());
         assertThatThrownBy(() -> smaller.value().run().hasNoViolation().meetsObjectives())
+                .cause()
                 .hasMessageContainingAll("no standby takes its users", "Objective missed", "4 of 4 other seeds")
                 .hasMessageContaining("has no effect")
                 .hasMessageNotContainingAny("first-fault", "was not checked", "explored.yaml")
@@ -56,6 +57,7 @@ class FailuresOfTest {
                 .isGreaterThan(1_200_000_000_000L);
         assertThat(smaller.shrink()).isEmpty();
         assertThatThrownBy(() -> found.value().run().meetsObjectives())
+                .cause()
                 .hasMessageContaining("A milder form fails too")
                 .hasMessageNotContaining("other seeds");
     }
@@ -165,7 +167,9 @@ class FailuresOfTest {
                 .meets("abort-rate < 50%");
         assertThatThrownBy(() -> outcome.meets("abort-rate > 50%"))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContainingAll("Expectation missed: abort-rate > 50%", "again: dsqlsim run target");
+                .hasMessageContaining("Expectation missed: abort-rate > 50%")
+                .cause()
+                .hasMessageContainingAll("again: dsqlsim run target", "keep: mkdir -p ");
         assertThatThrownBy(() -> outcome.meets("aborts are rare")).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -37,6 +37,7 @@ class SearchOutcomeTest {
         for (SearchFinding each : outcome.result().findings()) {
             assertThatThrownBy(outcome::meetsObjectives)
                     .isInstanceOf(AssertionError.class)
+                    .cause()
                     .hasMessageContainingAll(each.cause(), "again: " + each.reproduce(), "remedies: ");
             String file = each.reproduce().replaceAll("(?s).*assess (\\S+) .*", "$1");
             assertThat(Path.of(file)).isRelative();

@@ -1,4 +1,4 @@
-package dsqlsim.kit;
+package dsqlsim.explore;
 
 import dsqlsim.confirm.ConfirmedRun;
 import dsqlsim.parallel.Parallel;
@@ -20,22 +20,24 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /** The runs that a scenario states, before their confirmation. An assertion then confirms only the limits that it is about. */
-record StatedRuns(Scenario scenario, RunResult result, List<RunLimits> limits) {
+public record StatedRuns(Scenario scenario, RunResult result, List<RunLimits> limits) {
     private static final int CORES = Runtime.getRuntime().availableProcessors();
 
-    static StatedRuns of(Scenario scenario) {
-        boolean sample = scenario.repeat() == 1
+    /** Makes the runs that {@code run} makes. */
+    public static StatedRuns of(Scenario scenario) {
+        SeedSeries series =
+                isSample(scenario) ? SeedSeries.OF_CALLER : SeedSeries.repeated(scenario.seed(), scenario.repeat());
+        return of(scenario, ConfirmedRun.series(scenario, series));
+    }
+
+    /** Returns true for one run whose seed a test has chosen. */
+    public static boolean isSample(Scenario scenario) {
+        return scenario.repeat() == 1
                 && scenario.source().overrides().stream().anyMatch(each -> each.startsWith("seed="));
-        SeedSeries series = sample ? SeedSeries.OF_CALLER : SeedSeries.repeated(scenario.seed(), scenario.repeat());
-        StatedRuns runs = of(scenario, ConfirmedRun.series(scenario, series));
-        if (sample) {
-            Dsqlsim.warnOfUntestedFaults(scenario, runs.result);
-        }
-        return runs;
     }
 
     /** Runs a generated failure. Its search samples chance, so no doubt about chance applies. */
-    static StatedRuns ofSearch(Scenario scenario) {
+    public static StatedRuns ofSearch(Scenario scenario) {
         return of(
                 scenario,
                 scenario.repeat() > 1 ? SeedSeries.repeated(scenario.seed(), scenario.repeat()) : SeedSeries.OF_STUDY);
@@ -62,7 +64,7 @@ record StatedRuns(Scenario scenario, RunResult result, List<RunLimits> limits) {
     }
 
     /** Returns {@code stated}, which is this result with its command, with the confirmed verdicts on some limits. */
-    RunResult confirm(RunResult stated, Predicate<StatedLimit> asked) {
+    public RunResult confirm(RunResult stated, Predicate<StatedLimit> asked) {
         try {
             return new ConfirmedRun(scenario, Optional::of, Parallel.on(CORES), null).confirm(stated, limits, asked);
         } catch (InterruptedException e) {

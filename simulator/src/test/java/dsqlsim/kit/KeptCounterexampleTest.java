@@ -1,0 +1,252 @@
+package dsqlsim.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import dsqlsim.cli.CommandAnswer;
+import dsqlsim.evidence.DuplicateBan;
+import dsqlsim.report.AssessmentStage;
+import dsqlsim.report.SearchResult.KeptTries;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+
+/** A gate enforces {@code duplicates == 0}, and tries each kept counterexample against today's system. */
+@Tag("slow")
+@net.jqwik.api.Tag("slow")
+@Isolated
+class KeptCounterexampleTest {
+    private static final Pattern KEEP = Pattern.compile("keep: mkdir -p '?(.+?)'? && cp '?(.+?yaml)'? '?(.+yaml)");
+
+    /** A commit waits for a lost standby, so the client times out and sends it again. Both take effect. */
+    private static final String PAYS_TWICE = """
+            dsqlsim: 1
+            name: wallet
+            topology: {architecture: self-managed, regions: [eu-west-1]}
+            settings: {self-managed.standby: sync, self-managed.failover: automatic, measure.pass-share: 75%}
+            workload:
+              - name: app
+                client: hikaricp
+                arrivals: 3/s
+                transactions: {inserts: 1}
+                timeout: 2s
+                retry: {attempts: 4, errors: all, unknown: retry}
+                application: external
+            objectives: {zone: {rto: 10m}, application: {rto: 10m}}
+            expect: [duplicates == 0, 'availability > 99.999%']
+            """;
+
+    private static final String FIXED = PAYS_TWICE.replace("unknown: retry", "unknown: stop");
+
+    /** The input of {@link Gate}. */
+    private static Arbitrary<Dsqlsim> failures;
+
+    @TempDir
+    private Path folder;
+
+    /** The property of the manual. Only this test runs it, because Surefire leaves out nested classes. */
+    static final class Gate {
+        @Provide
+        Arbitrary<Dsqlsim> failures() {
+            return failures;
+        }
+
+        @Property(tries = 2, seed = "1")
+        void meetsItsObjectives(@ForAll("failures") Dsqlsim failure) {
+            failure.run().hasNoViolation().meetsObjectives();
+        }
+    }
+
+    private static Optional<Throwable> property(Path system, String kind) {
+        failures = AnyScenario.failuresOf(Dsqlsim.scenario(system.toString()), kind);
+        SummaryGeneratingListener listener = new SummaryGeneratingListener();
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(selectClass(Gate.class))
+                                .configurationParameter("jqwik.database", "")
+                                .build(),
+                        listener);
+        assertThat(listener.getSummary().getTestsStartedCount()).isOne();
+        return listener.getSummary().getFailures().stream()
+                .map(each -> each.getException())
+                .findFirst();
+    }
+
+    private Path system(String text) throws IOException {
+        return Files.writeString(folder.resolve("mine.yaml"), text);
+    }
+
+    private void keep(String name, String text) throws IOException {
+        Files.writeString(
+                Files.createDirectories(folder.resolve("mine.counterexamples")).resolve(name), text);
+    }
+
+    private static void executeKeepCommand(String output) throws IOException {
+        Matcher command = KEEP.matcher(output);
+        assertThat(command.find()).as(output).isTrue();
+        Files.createDirectories(Path.of(command.group(1)));
+        Files.copy(Path.of(command.group(2)), Path.of(command.group(3)));
+    }
+
+    private CommandAnswer explore(String system, String kind) throws IOException {
+        return CommandAnswer.ofArguments(List.of(
+                "explore",
+                system(system).toString(),
+                "--objectives",
+                "--runs=2",
+                "--kinds=" + kind,
+                "--out=" + Files.createTempDirectory(folder, "found")));
+    }
+
+    /** The later searches generate only a kind that passes, so only the kept file can fail them. */
+    private void keepFixAndUndo(String flawed, String fixed, String kind, String harmless) throws IOException {
+        CommandAnswer found = explore(flawed, kind);
+        assertThat(found.status()).as(found.text()).isOne();
+        executeKeepCommand(found.text());
+
+        CommandAnswer passed = explore(fixed, harmless);
+        assertThat(passed.text()).startsWith("PASS").contains("1 of 1 kept counterexample passed.");
+
+        CommandAnswer undone = explore(flawed, harmless);
+        assertThat(undone.status()).isOne();
+        assertThat(undone.text().replaceAll("\\s+", " "))
+                .startsWith("FAIL")
+                .contains("1 of 1 kept counterexample failed. 2 of 2 generated failures met")
+                .doesNotContain("keep: ");
+    }
+
+    @Test
+    void aSearchKeepsADuplicate() throws IOException {
+        keepFixAndUndo(PAYS_TWICE, FIXED, "zone", "migration");
+    }
+
+    @Test
+    @Tag("long")
+    void theStepsOfTheManualWork() throws IOException {
+        String flawed = Files.readString(Path.of("../docs/gate.yaml"));
+        keepFixAndUndo(flawed, flawed.replace("unknown: retry", "unknown: stop"), "region", "surge");
+    }
+
+    @Test
+    void theOperatorIsThatOfToday() throws IOException {
+        String slow = """
+                dsqlsim: 1
+                topology: {architecture: aurora-global, regions: [eu-west-1, eu-central-1]}
+                settings: {operator.decision-time: 10m}
+                workload: [{arrivals: 2/s, timeout: 2s, application: external, transactions: {writes: 1}}]
+                objectives: {region: {rto: 8m}, application: {rto: 10m}}
+                """;
+        keepFixAndUndo(slow, slow.replace("time: 10m", "time: 30s"), "region", "migration");
+    }
+
+    @Test
+    void aPropertyKeepsADuplicate() throws IOException {
+        Throwable miss = property(system(PAYS_TWICE), "zone").orElseThrow();
+        assertThat(miss.getMessage()).hasLineCount(1).contains(DuplicateBan.CAUSE);
+        assertThat(miss.getCause()).hasMessageContaining("Expectation missed: duplicates == 0");
+        executeKeepCommand(miss.getCause().getMessage());
+
+        assertThat(property(system(FIXED), "migration")).isEmpty();
+        assertThat(property(system(PAYS_TWICE), "migration").orElseThrow())
+                .hasMessageContainingAll("kept counterexample", DuplicateBan.CAUSE);
+    }
+
+    @Test
+    void aPropertyWithTooFewTriesFails() throws IOException {
+        for (int seed = 1; seed <= 3; seed++) {
+            keep(seed + ".yaml", "seed: " + seed + "\nfaults: [{id: zone, at: 15s, zone-outage: eu-west-1b}]");
+        }
+        assertThat(property(system(FIXED), "migration").orElseThrow()).hasMessageContaining("only 2 of 3");
+    }
+
+    @Test
+    void aLuckySeedIsNoPass() throws IOException {
+        // The primary's zone is rarely lost while a commit is in flight.
+        String fault = "\nrepeat: 1\nfaults: [{id: zone, at: 15s, zone-outage: eu-west-1a}]";
+        String busy = PAYS_TWICE.replace("3/s", "20/s").replace("attempts: 4", "attempts: 40");
+        keep("lucky.yaml", "seed: 1" + fault);
+        SearchOutcome outcome = Dsqlsim.scenario(system(busy).toString()).explore(1, 1, "migration");
+        assertThat(outcome.result().kept()).as(outcome.toString()).isEqualTo(new KeptTries(0, 1));
+        assertThat(outcome.toString()).contains("Its own seed passes");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {seed: 1, faults: [{at: 15s, zone-outage: us-east-1a}]}  | us-east-1a
+            {seed: 1, faults: [{at: 15s, region-outage: eu-west-1}]} | no objective covers
+            {seed: x, faults: [{at: 15s, zone-outage: eu-west-1a}]}  | x
+            {seed: 1, faults: [7]}                                   | 'faults' and 'seed'
+            [                                                        | old.yaml
+            """)
+    void aFailureThatDoesNotFitFails(String file, String reason) throws IOException {
+        keep("old.yaml", file);
+        CommandAnswer answer = explore(FIXED, "migration");
+        assertThat(answer.status()).isOne();
+        assertThat(answer.text().replaceAll("\\s+", " ")).contains("old.yaml no longer fits the system", reason);
+        assertThatThrownBy(() -> property(folder.resolve("mine.yaml"), "migration"))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll("old.yaml no longer fits the system", reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"279a7f92, search.yaml", "b5046f22, search.yaml", "5bb822ec, search.yaml", "81d7f126, system.yaml"})
+    void theFileOfAnEarlierReleaseFailsItsSystem(String release, String name) throws IOException {
+        Path zip = Path.of("src/test/resources/dsqlsim/released", release + ".zip");
+        try (FileSystem files = FileSystems.newFileSystem(zip)) {
+            system(Files.readString(files.getPath(name)));
+            keep("miss-1.yaml", Files.readString(files.getPath("search-finished/miss-1.yaml")));
+        }
+        Dsqlsim kept = AnyScenario.failuresOf(
+                        Dsqlsim.scenario(folder.resolve("mine.yaml").toString()))
+                .generator(1)
+                .next(new Random(1))
+                .value();
+        assertThatThrownBy(() -> kept.run().meetsObjectives())
+                .hasMessageContaining("kept counterexample")
+                .hasMessageNotContaining("no longer fits");
+    }
+
+    @Test
+    void anAssessmentFailsOnADuplicateAndStopsTheRetries() {
+        AssessmentOutcome assessed = Dsqlsim.yaml(PAYS_TWICE).assess(AssessmentStage.ADVICE, List.of("zone"));
+        assertThatThrownBy(assessed::meetsObjectives)
+                .hasMessageContainingAll(DuplicateBan.CAUSE, "Remedy: Stop retrying");
+        assertThat(String.join(" ", assessed.result().notTested()))
+                .contains("not judged: availability > 99.999%.")
+                .doesNotContain("duplicates == 0");
+        assessed.remedied()
+                .orElseThrow()
+                .assess(AssessmentStage.MATRIX, List.of("zone"))
+                .meetsObjectives();
+    }
+
+    @Test
+    void aRunFailsItsObjectivesOnADuplicate() {
+        String fault = "{at: 10s, for: 10s, zone-outage: eu-west-1b}";
+        assertThatThrownBy(() -> Dsqlsim.yaml(PAYS_TWICE).with(fault).run().meetsObjectives())
+                .hasMessageContaining("Expectation missed: duplicates == 0");
+        Dsqlsim.yaml(FIXED).with(fault).run().meetsObjectives();
+    }
+}
