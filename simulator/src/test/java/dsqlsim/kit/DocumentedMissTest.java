@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
@@ -20,14 +19,13 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.PerProperty;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 
-/** The failing property of java-api.md gives the message and the file that the page shows. {@code .ci/renew outputs} renews both. */
+/** The failing property of java-api.md gives the message that the page shows. {@code .ci/renew outputs} renews it. */
 @Tag("slow")
 @Tag("long")
 class DocumentedMissTest {
     private static final String PAGE = "java-api.md";
     private static final Pattern SHOWN =
             Pattern.compile("Objective missed:|Cause:|\\d of \\d other seeds|again:|remedies:|keep:");
-    private static final Pattern SAVED = Pattern.compile("again: dsqlsim run (\\S+)");
 
     @Provide
     Arbitrary<Dsqlsim> failures() throws IOException {
@@ -66,11 +64,9 @@ class DocumentedMissTest {
     }
 
     private static void compareWithPage(String message) throws IOException {
-        Matcher saved = SAVED.matcher(message);
-        assertThat(saved.find()).as(message).isTrue();
         // A file's number rises if the folder holds the miss of an earlier run.
-        String first = message.replaceAll("-\\d+\\.yaml", "-1.yaml");
-        ManualOutputs.check(PAGE, List.of(excerpt(first), Files.readString(Path.of(saved.group(1)))));
+        String first = message.replaceAll("_\\d+\\.yaml", "_1.yaml").replace("target/documented-miss", "src/test/resources");
+        ManualOutputs.check(PAGE, List.of(excerpt(first)));
     }
 
     /** Keeps the heading and the lines that the page explains. Three dots stand for the others. */

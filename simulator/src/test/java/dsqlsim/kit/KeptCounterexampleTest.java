@@ -145,7 +145,7 @@ class KeptCounterexampleTest {
     @Test
     @Tag("long")
     void theStepsOfTheManualWork() throws IOException {
-        String flawed = Files.readString(Path.of("../docs/gate.yaml"));
+        String flawed = Files.readString(Path.of("../docs/ci.md")).replaceFirst("(?s).*```yaml\\R(dsqlsim: 1.*?)```.*", "$1");
         keepFixAndUndo(flawed, flawed.replace("unknown: retry", "unknown: stop"), "region", "surge");
     }
 

@@ -1,13 +1,16 @@
 package dsqlsim.explore;
 
+import dsqlsim.render.summary.Summary;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SearchResult.SearchFinding;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A user's system with generated faults. */
 public interface GeneratedFailure {
@@ -45,6 +48,21 @@ public interface GeneratedFailure {
         return summary.replaceAll("\nwarning: The (general )?objective .*was not checked: the run has no fault.*", "")
                 .replaceAll(" \\((explored|scenario)[.]yaml:\\d+:\\d+\\)", "")
                 .replaceAll("Back (after [^;\n]+; then )", "Partly back $1");
+    }
+
+    /**
+     * Returns the reasons, the headline, the findings and the warnings of a try. The command that repeats it prints the rest.
+     *
+     * @param withCause false if the downtime is not the problem
+     */
+    static List<String> brief(Summary summary, boolean withCause) {
+        List<String> lines = new ArrayList<>(List.of(summary.headline()));
+        (withCause ? summary.explanation() : summary.findings())
+                .forEach(each -> lines.add(each.label() + ": " + each.text()));
+        summary.warnings().forEach(each -> lines.add("warning: " + each));
+        String text = String.join("\n", lines);
+        return Stream.concat(summary.reasons().stream().filter(each -> !text.contains(each)), inSearch(text).lines())
+                .toList();
     }
 
     /** The failures of one system. */

@@ -127,12 +127,11 @@ public final class KeptFailure implements GeneratedFailure {
         if (tried.verdict() == Verdict.MISSED && !tried.cause().equals(UNCONFIRMED)) {
             return failure.explain(tried, command, progress);
         }
-        String summary = GeneratedFailure.inSearch(Summarizer.summaryOf(tried.result()).text());
         return SearchFinding.of(
                 tried.cause(),
                 VerdictRules.isViolated(tried.result()),
                 tried.verdict(),
-                summary.lines().toList(),
+                GeneratedFailure.brief(Summarizer.summaryOf(tried.result()), true),
                 command.apply(tried));
     }
 }
