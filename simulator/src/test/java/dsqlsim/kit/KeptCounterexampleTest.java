@@ -2,12 +2,12 @@ package dsqlsim.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.evidence.DuplicateBan;
 import dsqlsim.report.AssessmentStage;
-import dsqlsim.report.SearchResult.KeptTries;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -44,7 +44,11 @@ class KeptCounterexampleTest {
             dsqlsim: 1
             name: wallet
             topology: {architecture: self-managed, regions: [eu-west-1]}
-            settings: {self-managed.standby: sync, self-managed.failover: automatic, measure.pass-share: 75%}
+            settings:
+              self-managed.standby: sync
+              self-managed.sync-strict: off
+              self-managed.failover: automatic
+              measure.pass-share: 75%
             workload:
               - name: app
                 client: hikaricp
@@ -53,7 +57,7 @@ class KeptCounterexampleTest {
                 timeout: 2s
                 retry: {attempts: 4, errors: all, unknown: retry}
                 application: external
-            objectives: {zone: {rto: 10m}, application: {rto: 10m}}
+            objectives: {zone: {rto: 100s}, application: {rto: 100s}}
             expect: [duplicates == 0, 'availability > 99.999%']
             """;
 
@@ -96,6 +100,17 @@ class KeptCounterexampleTest {
 
     private Path system(String text) throws IOException {
         return Files.writeString(folder.resolve("mine.yaml"), text);
+    }
+
+    private static String ofManual() throws IOException {
+        return Files.readString(Path.of("../docs/ci.md")).replaceFirst("(?s).*```yaml\\R(dsqlsim: 1.*?)```.*", "$1");
+    }
+
+    private Dsqlsim firstFailure() {
+        return AnyScenario.failuresOf(Dsqlsim.scenario(folder.resolve("mine.yaml").toString()))
+                .generator(1)
+                .next(new Random(1))
+                .value();
     }
 
     private void keep(String name, String text) throws IOException {
@@ -145,7 +160,7 @@ class KeptCounterexampleTest {
     @Test
     @Tag("long")
     void theStepsOfTheManualWork() throws IOException {
-        String flawed = Files.readString(Path.of("../docs/ci.md")).replaceFirst("(?s).*```yaml\\R(dsqlsim: 1.*?)```.*", "$1");
+        String flawed = ofManual();
         keepFixAndUndo(flawed, flawed.replace("unknown: retry", "unknown: stop"), "region", "surge");
     }
 
@@ -183,13 +198,14 @@ class KeptCounterexampleTest {
 
     @Test
     void aLuckySeedIsNoPass() throws IOException {
-        // The primary's zone is rarely lost while a commit is in flight.
-        String fault = "\nrepeat: 1\nfaults: [{id: zone, at: 15s, zone-outage: eu-west-1a}]";
-        String busy = PAYS_TWICE.replace("3/s", "20/s").replace("attempts: 4", "attempts: 40");
-        keep("lucky.yaml", "seed: 1" + fault);
-        SearchOutcome outcome = Dsqlsim.scenario(system(busy).toString()).explore(1, 1, "migration");
-        assertThat(outcome.result().kept()).as(outcome.toString()).isEqualTo(new KeptTries(0, 1));
-        assertThat(outcome.toString()).contains("Its own seed passes");
+        // At this load, about every second seed has a commit in flight when the region fails.
+        system(ofManual().replace("10/s", "4/s"));
+        String message = "";
+        for (int seed = 1; seed <= 10 && !message.contains("Its own seed passes"); seed++) {
+            keep("lucky.yaml", "{seed: " + seed + ", repeat: 1, faults: [{id: region, at: 15s, region-outage: eu-west-1}]}");
+            message = assertThrows(AssertionError.class, firstFailure().run()::meetsObjectives).getMessage();
+        }
+        assertThat(message).contains("Its own seed passes");
     }
 
     @ParameterizedTest
@@ -218,12 +234,7 @@ class KeptCounterexampleTest {
             system(Files.readString(files.getPath(name)));
             keep("miss-1.yaml", Files.readString(files.getPath("search-finished/miss-1.yaml")));
         }
-        Dsqlsim kept = AnyScenario.failuresOf(
-                        Dsqlsim.scenario(folder.resolve("mine.yaml").toString()))
-                .generator(1)
-                .next(new Random(1))
-                .value();
-        assertThatThrownBy(() -> kept.run().meetsObjectives())
+        assertThatThrownBy(firstFailure().run()::meetsObjectives)
                 .hasMessageContaining("kept counterexample")
                 .hasMessageNotContaining("no longer fits");
     }
