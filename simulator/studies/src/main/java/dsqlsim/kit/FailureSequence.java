@@ -89,11 +89,13 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
         judged.add(line);
     }
 
-    /** Returns the number of sequences that the property began before the one with this seed. */
-    private static int placeOf(long seed) {
+    /** Returns the number of sequences with these kept failures that the property began before the one with this seed. */
+    private int placeOf(long seed) {
+        List<Object> key = List.of(
+                FailureSequence.class, kept.stream().map(KeptFailure::label).toList());
         try {
             Map<Long, Integer> places = Store.<Map<Long, Integer>>getOrCreate(
-                            FailureSequence.class, Lifespan.PROPERTY, TreeMap::new)
+                            key, Lifespan.PROPERTY, TreeMap::new)
                     .get();
             places.putIfAbsent(seed, places.size());
             return places.get(seed);
