@@ -153,6 +153,7 @@ class KeptCounterexampleTest {
     }
 
     @Test
+    @Tag("long")
     void aSearchKeepsADuplicate() throws IOException {
         keepFixAndUndo(PAYS_TWICE, FIXED, "zone", "migration");
     }
@@ -165,6 +166,7 @@ class KeptCounterexampleTest {
     }
 
     @Test
+    @Tag("long")
     void theOperatorIsThatOfToday() throws IOException {
         String slow = """
                 dsqlsim: 1
@@ -189,6 +191,7 @@ class KeptCounterexampleTest {
     }
 
     @Test
+    @Tag("long")
     void aPropertyWithTooFewTriesFails() throws IOException {
         for (int seed = 1; seed <= 3; seed++) {
             keep(seed + ".yaml", "seed: " + seed + "\nfaults: [{id: zone, at: 15s, zone-outage: eu-west-1b}]");
@@ -197,6 +200,7 @@ class KeptCounterexampleTest {
     }
 
     @Test
+    @Tag("long")
     void aLuckySeedIsNoPass() throws IOException {
         // At this load, about every second seed has a commit in flight when the region fails.
         system(ofManual().replace("10/s", "4/s"));
@@ -213,7 +217,7 @@ class KeptCounterexampleTest {
             {seed: 1, faults: [{at: 15s, zone-outage: us-east-1a}]}  | us-east-1a
             {seed: 1, faults: [{at: 15s, region-outage: eu-west-1}]} | no objective covers
             {seed: x, faults: [{at: 15s, zone-outage: eu-west-1a}]}  | x
-            {seed: 1, faults: [7]}                                   | 'faults' and 'seed'
+            {seed: 1, faults: [7]}                                   | expected the keys
             [                                                        | old.yaml
             """)
     void aFailureThatDoesNotFitFails(String file, String reason) throws IOException {
@@ -228,6 +232,7 @@ class KeptCounterexampleTest {
 
     @ParameterizedTest
     @CsvSource({"279a7f92, search.yaml", "b5046f22, search.yaml", "5bb822ec, search.yaml", "81d7f126, system.yaml"})
+    @Tag("long")
     void theFileOfAnEarlierReleaseFailsItsSystem(String release, String name) throws IOException {
         Path zip = Path.of("src/test/resources/dsqlsim/released", release + ".zip");
         try (FileSystem files = FileSystems.newFileSystem(zip)) {

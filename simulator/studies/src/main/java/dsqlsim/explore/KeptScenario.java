@@ -60,7 +60,9 @@ record KeptScenario(FailureGenerator generator) {
         List<Fault> faults = parsed(written);
         Fault main = faults.getFirst();
         Optional<FailureCell> same = generator.cellsOf(main.id()).filter(each -> isLike(each, main)).findFirst();
-        FailureCell cell = judged(same.orElseGet(() -> variant(main, written.getFirst())));
+        // The run of a generated fault that repeats is not extended, so its cell needs the real repetitions.
+        boolean repeats = main.everyNanos() > 0 && same.filter(generator.standard()::contains).isEmpty();
+        FailureCell cell = judged(same.filter(_ -> !repeats).orElseGet(() -> variant(main, written.getFirst(), same)));
         Draft draft = Draft.of(cell.text());
         Fault usual = parsed(draft.list("faults")).getFirst();
         List<Map<String, Object>> steps = draft.list("faults").subList(1, draft.list("faults").size());
@@ -85,10 +87,10 @@ record KeptScenario(FailureGenerator generator) {
         return new VariedFailure(main.id(), cell, draft, new TryScreen(false), Set.of());
     }
 
-    /** Returns the cell of a fault that the generator no longer has, or of the temporary one of two faults. */
-    private FailureCell variant(Fault fault, Map<String, Object> written) {
-        Optional<FailureCell> like =
-                generator.standard().stream().filter(each -> isLike(each, fault)).findFirst();
+    /** Returns a new cell for a fault, with the objective and the operator of a similar one. */
+    private FailureCell variant(Fault fault, Map<String, Object> written, Optional<FailureCell> same) {
+        Optional<FailureCell> like = same.or(() ->
+                generator.standard().stream().filter(each -> isLike(each, fault)).findFirst());
         Map<String, Object> fields = new LinkedHashMap<>(written);
         fields.remove("at");
         return like.orElse(generator.standard().getFirst())
