@@ -8,7 +8,6 @@ import dsqlsim.explore.KeptFolder;
 import dsqlsim.kit.RunOutcome.JudgedRun;
 import dsqlsim.kit.RunOutcome.TryOrigin;
 import dsqlsim.render.narrative.Story;
-import dsqlsim.render.summary.Summarizer;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SearchResult.SearchFinding;
@@ -34,16 +33,12 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
     private final Dsqlsim value;
 
     private @Nullable List<Shrinkable<Dsqlsim>> smaller;
-    private boolean missed;
 
     /** Holds the one file of a miss and all its smaller forms. Only the original failure has one, from its first miss on. */
     private @Nullable BuildFolder folder;
 
     /** The scenario as it was simulated, with its final duration and repair; the generated one before that. */
     private String ran;
-
-    /** True once shrinking has continued from a smaller miss. jqwik also prints the original error, which needs no confirmation. */
-    private boolean superseded;
 
     ShrinkableFailure(FailureSequence sequence, GeneratedFailure failure, @Nullable ShrinkableFailure parent) {
         this.sequence = sequence;
@@ -60,9 +55,6 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
 
     @Override
     public Stream<Shrinkable<Dsqlsim>> shrink() {
-        if (missed && parent != null) {
-            parent.superseded = true;
-        }
         if (smaller == null) {
             smaller = failure.smaller().stream()
                     .<Shrinkable<Dsqlsim>>map(each -> new ShrinkableFailure(sequence, each, this))
@@ -142,7 +134,7 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
 
     private JudgedRun finished(FailureTry tried, Scenario scenario) {
         ran = tried.text();
-        missed = tried.cause() != null;
+        boolean missed = tried.cause() != null;
         Dsqlsim whole = Dsqlsim.yaml(tried.text());
         Supplier<AssertionError> miss = missed ? () -> savedMiss(tried) : null;
         // A miss must not shrink to a failure that only lacks a key.
@@ -177,11 +169,6 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
     }
 
     private String message(FailureTry tried) {
-        if (superseded) {
-            return GeneratedFailure.inSearch(
-                            Summarizer.summaryOf(tried.result()).headline())
-                    + "\nA milder form fails too, and has replaced this one in the saved file.";
-        }
         SearchFinding found =
                 failure.explain(tried, shown -> folder(shown).command(0, shown), step -> progress("confirming", step));
         String keep = isKept() ? null : folder(tried).keepCommand(0, KeptFolder.of(sequence.system()));

@@ -56,10 +56,6 @@ class FailuresOfTest {
                 .as("the sample has the duration that shows the miss")
                 .isGreaterThan(1_200_000_000_000L);
         assertThat(smaller.shrink()).isEmpty();
-        assertThatThrownBy(() -> found.value().run().meetsObjectives())
-                .cause()
-                .hasMessageContaining("A milder form fails too")
-                .hasMessageNotContaining("other seeds");
     }
 
     @Example
