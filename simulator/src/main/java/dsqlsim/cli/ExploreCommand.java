@@ -39,9 +39,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "explore",
         mixinStandardHelpOptions = true,
-        description = "Generate random scenarios, check each run for safety and liveness violations, and"
-                + " shrink each violation to a small scenario file. With --objectives, search for failures in which"
-                + " SCENARIO misses its objectives. That search first tries each file in the folder NAME.counterexamples beside NAME.yaml.",
+        description =
+                "Generate random scenarios, check each run for safety and liveness violations, and"
+                        + " shrink each violation to a small scenario file. With --objectives, search for failures in which"
+                        + " SCENARIO misses its objectives. That search first tries each file in the folder NAME.counterexamples beside NAME.yaml.",
         footer = {
             "",
             "Examples:",

@@ -178,7 +178,8 @@ final class JavaGates {
             assertion.run();
             return Optional.empty();
         } catch (AssertionError e) {
-            return Optional.of(e.getMessage() + (e.getCause() == null ? "" : e.getCause().getMessage()));
+            return Optional.of(
+                    e.getMessage() + (e.getCause() == null ? "" : e.getCause().getMessage()));
         }
     }
 }

@@ -1,7 +1,5 @@
 package dsqlsim.kit;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dsqlsim.ManualOutputs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -65,7 +63,8 @@ class DocumentedMissTest {
 
     private static void compareWithPage(String message) throws IOException {
         // A file's number rises if the folder holds the miss of an earlier run.
-        String first = message.replaceAll("_\\d+\\.yaml", "_1.yaml").replace("target/documented-miss", "src/test/resources");
+        String first =
+                message.replaceAll("_\\d+\\.yaml", "_1.yaml").replace("target/documented-miss", "src/test/resources");
         ManualOutputs.check(PAGE, List.of(excerpt(first)));
     }
 

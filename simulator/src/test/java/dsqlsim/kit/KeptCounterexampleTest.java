@@ -107,7 +107,8 @@ class KeptCounterexampleTest {
     }
 
     private Dsqlsim firstFailure() {
-        return AnyScenario.failuresOf(Dsqlsim.scenario(folder.resolve("mine.yaml").toString()))
+        return AnyScenario.failuresOf(
+                        Dsqlsim.scenario(folder.resolve("mine.yaml").toString()))
                 .generator(1)
                 .next(new Random(1))
                 .value();
@@ -206,8 +207,11 @@ class KeptCounterexampleTest {
         system(ofManual().replace("10/s", "4/s"));
         String message = "";
         for (int seed = 1; seed <= 10 && !message.contains("Its own seed passes"); seed++) {
-            keep("lucky.yaml", "{seed: " + seed + ", repeat: 1, faults: [{id: region, at: 15s, region-outage: eu-west-1}]}");
-            message = assertThrows(AssertionError.class, firstFailure().run()::meetsObjectives).getMessage();
+            keep(
+                    "lucky.yaml",
+                    "{seed: " + seed + ", repeat: 1, faults: [{id: region, at: 15s, region-outage: eu-west-1}]}");
+            message = assertThrows(AssertionError.class, firstFailure().run()::meetsObjectives)
+                    .getMessage();
         }
         assertThat(message).contains("Its own seed passes");
     }

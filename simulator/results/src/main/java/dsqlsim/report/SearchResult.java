@@ -90,11 +90,25 @@ public record SearchResult(
     public SearchResult withKept(int files, List<SearchFinding> failed) {
         List<SearchFinding> all = new ArrayList<>(failed);
         all.addAll(findings);
-        return files == 0 ? this : new SearchResult(
-                scenario,
-                failed.stream().map(SearchFinding::verdict).reduce(verdict, VerdictRules::worst),
-                runs, unplaced, all, coverage, omitted, limits, reproduce, format, version, model, seed, warningTexts, triesWithDuplicates,
-                new KeptTries(files - failed.size(), failed.size()));
+        return files == 0
+                ? this
+                : new SearchResult(
+                        scenario,
+                        failed.stream().map(SearchFinding::verdict).reduce(verdict, VerdictRules::worst),
+                        runs,
+                        unplaced,
+                        all,
+                        coverage,
+                        omitted,
+                        limits,
+                        reproduce,
+                        format,
+                        version,
+                        model,
+                        seed,
+                        warningTexts,
+                        triesWithDuplicates,
+                        new KeptTries(files - failed.size(), failed.size()));
     }
 
     /**
@@ -142,13 +156,24 @@ public record SearchResult(
         /** Returns a finding for which no other seeds were run. */
         public static SearchFinding of(
                 String cause, boolean violated, Verdict verdict, List<String> details, String reproduce) {
-            return new SearchFinding(cause, violated, verdict, List.of(), details, List.of(), 0, 0, reproduce, false, null);
+            return new SearchFinding(
+                    cause, violated, verdict, List.of(), details, List.of(), 0, 0, reproduce, false, null);
         }
 
         /** Returns this finding with another title, and with the command that keeps it, which may be null. */
         public SearchFinding with(String title, String keepCommand) {
             return new SearchFinding(
-                    title, violated, verdict, faults, details, assumptions, otherSeeds, otherSeedsFailed, reproduce, otherSeedsScaled, keepCommand);
+                    title,
+                    violated,
+                    verdict,
+                    faults,
+                    details,
+                    assumptions,
+                    otherSeeds,
+                    otherSeedsFailed,
+                    reproduce,
+                    otherSeedsScaled,
+                    keepCommand);
         }
 
         /** Returns the labelled commands, one on each line. */

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record DuplicateBan(Scenario scenario) {
     /** The cause of every miss of this line. */
-    public static final String CAUSE = "Clients retry commits with an unknown outcome, so a transaction takes effect twice";
+    public static final String CAUSE =
+            "Clients retry commits with an unknown outcome, so a transaction takes effect twice";
 
     /** Returns true if a line of {@code expect} is part of the ban. */
     public boolean covers(String line) {

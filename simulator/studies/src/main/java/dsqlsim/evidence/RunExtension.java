@@ -121,7 +121,10 @@ final class RunExtension {
     private Try again(long limit, Shortening shortening) {
         Options with = FailureRun.checkedIfUnsafe(scenario).listening(options.listener());
         return attempt(
-                scenario.toBuilder().expectations(scenario.duplicateBans()).build().lasting(limit),
+                scenario.toBuilder()
+                        .expectations(scenario.duplicateBans())
+                        .build()
+                        .lasting(limit),
                 options.controlRuns() ? with : with.withoutControlRuns(),
                 shortening);
     }

@@ -61,7 +61,9 @@ public interface GeneratedFailure {
                 .forEach(each -> lines.add(each.label() + ": " + each.text()));
         summary.warnings().forEach(each -> lines.add("warning: " + each));
         String text = String.join("\n", lines);
-        return Stream.concat(summary.reasons().stream().filter(each -> !text.contains(each)), inSearch(text).lines())
+        return Stream.concat(
+                        summary.reasons().stream().filter(each -> !text.contains(each)),
+                        inSearch(text).lines())
                 .toList();
     }
 

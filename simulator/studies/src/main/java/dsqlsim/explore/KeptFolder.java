@@ -39,8 +39,8 @@ public record KeptFolder(Path path) {
             return List.of();
         }
         try (Stream<Path> all = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
-            return all.filter(each ->
-                            !Files.isDirectory(each) && !each.getFileName().toString().matches("\\..*|.*\\.md"))
+            return all.filter(each -> !Files.isDirectory(each)
+                            && !each.getFileName().toString().matches("\\..*|.*\\.md"))
                     .sorted()
                     .toList();
         } catch (IOException e) {

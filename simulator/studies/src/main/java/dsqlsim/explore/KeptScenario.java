@@ -59,13 +59,16 @@ record KeptScenario(FailureGenerator generator) {
     private VariedFailure withFaults(List<Map<String, Object>> written) throws InvalidScenario {
         List<Fault> faults = parsed(written);
         Fault main = faults.getFirst();
-        Optional<FailureCell> same = generator.cellsOf(main.id()).filter(each -> isLike(each, main)).findFirst();
+        Optional<FailureCell> same =
+                generator.cellsOf(main.id()).filter(each -> isLike(each, main)).findFirst();
         // The run of a generated fault that repeats is not extended, so its cell needs the real repetitions.
-        boolean repeats = main.everyNanos() > 0 && same.filter(generator.standard()::contains).isEmpty();
+        boolean repeats = main.everyNanos() > 0
+                && same.filter(generator.standard()::contains).isEmpty();
         FailureCell cell = judged(same.filter(_ -> !repeats).orElseGet(() -> variant(main, written.getFirst(), same)));
         Draft draft = Draft.of(cell.text());
         Fault usual = parsed(draft.list("faults")).getFirst();
-        List<Map<String, Object>> steps = draft.list("faults").subList(1, draft.list("faults").size());
+        List<Map<String, Object>> steps =
+                draft.list("faults").subList(1, draft.list("faults").size());
 
         // Today's warm-up can be longer.
         long earliest = faults.stream().mapToLong(Fault::atNanos).min().orElseThrow();
@@ -89,8 +92,9 @@ record KeptScenario(FailureGenerator generator) {
 
     /** Returns a new cell for a fault, with the objective and the operator of a similar one. */
     private FailureCell variant(Fault fault, Map<String, Object> written, Optional<FailureCell> same) {
-        Optional<FailureCell> like = same.or(() ->
-                generator.standard().stream().filter(each -> isLike(each, fault)).findFirst());
+        Optional<FailureCell> like = same.or(() -> generator.standard().stream()
+                .filter(each -> isLike(each, fault))
+                .findFirst());
         Map<String, Object> fields = new LinkedHashMap<>(written);
         fields.remove("at");
         return like.orElse(generator.standard().getFirst())
@@ -106,8 +110,8 @@ record KeptScenario(FailureGenerator generator) {
     private List<Fault> parsed(List<Map<String, Object>> faults) throws InvalidScenario {
         Draft system = Draft.of(generator.standard().getFirst().text());
         system.block("objectives").remove("failures");
-        Scenario read =
-                CheckedRun.read(system.put("faults", faults).put("duration", "24h").text());
+        Scenario read = CheckedRun.read(
+                system.put("faults", faults).put("duration", "24h").text());
         return read.faults();
     }
 

@@ -39,8 +39,8 @@ public final class AnyScenario {
         List<KeptFailure> kept = kept(scenario);
         // jqwik's size is the number of tries. A sequence must continue if jqwik asks for its generator again.
         Map<Integer, FailureSequence> sequences = new ConcurrentHashMap<>();
-        return Arbitraries.fromGeneratorWithSize(size -> sequences.computeIfAbsent(
-                size, tries -> new FailureSequence(scenario, failures, kept, tries)));
+        return Arbitraries.fromGeneratorWithSize(
+                size -> sequences.computeIfAbsent(size, tries -> new FailureSequence(scenario, failures, kept, tries)));
     }
 
     private static List<KeptFailure> kept(Scenario system) {

@@ -94,8 +94,7 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
         List<Object> key = List.of(
                 FailureSequence.class, kept.stream().map(KeptFailure::label).toList());
         try {
-            Map<Long, Integer> places = Store.<Map<Long, Integer>>getOrCreate(
-                            key, Lifespan.PROPERTY, TreeMap::new)
+            Map<Long, Integer> places = Store.<Map<Long, Integer>>getOrCreate(key, Lifespan.PROPERTY, TreeMap::new)
                     .get();
             places.putIfAbsent(seed, places.size());
             return places.get(seed);
@@ -163,8 +162,8 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
 
     private void reportPass(Map<String, Boolean> targets, Map<String, Boolean> keptTried, Map<String, Long> evidence) {
         if (keptTried.containsValue(false)) {
-            throw new AssertionError("The property tried only " + Collections.frequency(keptTried.values(), true) + " of "
-                    + Figures.counted(keptTried.size(), "kept counterexample") + ". Raise 'tries'.");
+            throw new AssertionError("The property tried only " + Collections.frequency(keptTried.values(), true)
+                    + " of " + Figures.counted(keptTried.size(), "kept counterexample") + ". Raise 'tries'.");
         }
         List<String> lines = new ArrayList<>(List.of(share(targets)));
         if (!keptTried.isEmpty()) {

@@ -148,7 +148,8 @@ final class RunChecks {
                 fail(
                         invariant.name,
                         "The invariant '" + invariant.name + "' is violated. Its query returned "
-                                + (rows.isEmpty() ? "no rows" : ReplySummary.describe(rows)) + ".\nQuery: " + invariant.sql.strip(),
+                                + (rows.isEmpty() ? "no rows" : ReplySummary.describe(rows)) + ".\nQuery: "
+                                + invariant.sql.strip(),
                         null);
             }
         }

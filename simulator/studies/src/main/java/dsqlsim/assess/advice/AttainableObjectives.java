@@ -100,10 +100,11 @@ public final class AttainableObjectives {
 
     /** Returns true if the run gives only a lower bound, or a duplicate ended the runs. That does not show that no limit is met. */
     private static boolean isUnmeasured(Symptom symptom) {
-        return symptom.part() == ObjectivePart.DUPLICATES || (symptom.losesData()
-                        ? symptom.effect().dataLoss()
-                        : symptom.effect().downtime())
-                .is(ExtentKind.AT_LEAST);
+        return symptom.part() == ObjectivePart.DUPLICATES
+                || (symptom.losesData()
+                                ? symptom.effect().dataLoss()
+                                : symptom.effect().downtime())
+                        .is(ExtentKind.AT_LEAST);
     }
 
     private static void write(YamlMap objective, Map<ObjectivePart, Double> limits) {

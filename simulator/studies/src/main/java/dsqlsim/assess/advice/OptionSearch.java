@@ -141,7 +141,8 @@ public final class OptionSearch {
         if (!own.remaining().isEmpty() && awaitsImportCheck(own.remaining())) {
             return; // Another architecture would pass only because it avoids the open finding.
         }
-        if (!own.remaining().isEmpty() || symptoms.stream().anyMatch(each -> each.part() == ObjectivePart.RTO || each.losesData())) {
+        if (!own.remaining().isEmpty()
+                || symptoms.stream().anyMatch(each -> each.part() == ObjectivePart.RTO || each.losesData())) {
             ArchitectureMoves.of(system).forEach((name, move) -> {
                 architectures.add(name);
                 SystemChange.apply(system, List.of(move))

@@ -66,7 +66,8 @@ public final class Remedies {
         return switch (symptom.part()) {
             case PLACEMENT -> List.of(new ApplicationStandby());
             case DUPLICATES -> List.of(_ -> List.of(UnknownCommits.STOP));
-            case RTO, RPO -> Stream.concat(UsualSetting.ALL.stream(), ALL.stream()).toList();
+            case RTO, RPO ->
+                Stream.concat(UsualSetting.ALL.stream(), ALL.stream()).toList();
         };
     }
 }
