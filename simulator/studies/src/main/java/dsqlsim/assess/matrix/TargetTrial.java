@@ -10,6 +10,7 @@ import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.scale.RunFidelity;
+import dsqlsim.words.FailureNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -131,7 +132,8 @@ public record TargetTrial(
 
     /** Returns the scenario of the worst run. */
     public String scenarioText() {
-        return shown.run.textOf(measured, "What happens in this failure? " + row.name() + ", " + target.label() + ".");
+        String failure = FailureNames.of(row.name()) + " (" + target.label() + ")";
+        return shown.run.textOf(measured, "What happens in this failure? " + failure + ".");
     }
 
     public Stream<EffectDetail> details() {
