@@ -14,8 +14,13 @@ function linkTo(scenario, content, className = '') {
 export class Assessment {
   /** The cells of each column, by its title. */
   #columns = new Map();
+  /** The result, with its request, that the last job has left on the page. */
+  #kept = null;
+  /** The latest result of a stage, with its request. */
+  #latest = null;
 
   clear() {
+    this.#kept = this.#latest = null;
     $('assessment').hidden = $('document').hidden = true;
   }
 
@@ -32,15 +37,22 @@ export class Assessment {
     this.#showMatrix();
   }
 
-  /** Keeps the finished cells of an assessment that was cancelled or failed. */
+  /** Shows and keeps a result. Returns its request. */
+  finish(result) {
+    this.show(this.#kept = result, result.request);
+    return result.request;
+  }
+
+  /** Ends a job that was cancelled or failed. Shows the earlier result and returns its request. Without one, the finished stages or cells stay. */
   stop() {
-    if (!$('document').hidden) return;
+    if (this.#latest) return this.finish(this.#kept ?? this.#latest);
     $('assessment').hidden ||= !this.#columns.size;
     $('assessment-note').textContent = 'The assessment did not finish, so it has no verdict.';
   }
 
   /** Shows the result of a stage. The request's `alternative` is the name of its second architecture, or empty. */
-  show({name, status, answer, stage, cells, options, reason, remedied, alternatives, report}, request) {
+  show(result, request) {
+    const {name, status, answer, stage, cells, options, reason, remedied, alternatives, report} = this.#latest = {...result, request};
     for (const id of ['assessment', 'assessment-verdict', 'document']) $(id).hidden = false;
     const own = cells[0]?.architecture;
     this.#columns.clear();

@@ -4,6 +4,7 @@ import {ask} from './engine.js';
 import {questionOf} from './origin.js';
 import {editor, file, isEdited, opened, restorable} from './scenario.js';
 import {showValues} from './sliders.js';
+import {clearErrorStatus} from './work.js';
 
 const CHECK_AFTER_MS = 250;
 let timer;
@@ -16,7 +17,8 @@ export async function check() {
   $('reset').hidden = !isEdited();
   $('restore').hidden = !restorable();
   notify('cell', !isEdited() && opened.cell && `This is the worst run of an assessment's cell: ${opened.cell}. `
-    + 'The cell judges many runs and the plausible values of unpublished parameters, so one run can have another verdict and other figures.');
+    + 'Its figures can differ from the cell\'s, because it has the full load and the assessment can use a scale model. '
+    + 'Its verdict can differ, because the cell judges many runs and the plausible values of unpublished parameters.');
   const untitled = questionOf(opened.text) ? file().path : opened.question; // A deleted question no longer applies.
   const question = isEdited() ? questionOf(editor.text) ?? untitled : opened.question;
   $('question').replaceChildren(...unbroken(question));
@@ -29,6 +31,7 @@ export async function check() {
   $('problems').replaceChildren(...found.problems.map(({file, line, column, message}) =>
     make('li', line ? make('button', `Line ${line}: ${message}`, '', {onclick: () => editor.go(line, column)}) : `${file}: ${message}`)));
   showValues(found);
+  if (found.ok) clearErrorStatus();
   return found.ok;
 }
 

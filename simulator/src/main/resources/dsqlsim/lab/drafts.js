@@ -2,6 +2,11 @@
 import {$, make} from './dom.js';
 
 const KEY = 'dsqlsim-draft-';
+/** Each tab stores the id of the draft that it shows. Other tabs then leave that draft unchanged, even while the browser has frozen this one. */
+const TAB = 'dsqlsim-tab-';
+const newId = () => Math.random().toString(36).slice(2);
+const ownTab = TAB + newId();
+let shownId;
 /** The start of a draft's address. */
 export const DRAFT = '#draft=';
 
@@ -11,17 +16,29 @@ const unstored = new Map();
 /** Returns {id, name, origin, text, saved}, or null. `origin` is the address of the scenario that was edited. */
 export const readDraft = id => unstored.get(KEY + id) ?? attempt(() => JSON.parse(localStorage.getItem(KEY + id)));
 
+const storedKeys = () => attempt(() => Object.keys(localStorage)) ?? [];
+
 /** Returns all drafts, the latest first. */
 export function allDrafts() {
-  const keys = new Set([...attempt(() => Object.keys(localStorage)) ?? [], ...unstored.keys()]);
+  const keys = new Set([...storedKeys(), ...unstored.keys()]);
   return [...keys].filter(key => key.startsWith(KEY)).map(key => readDraft(key.slice(KEY.length))).filter(Boolean).sort((a, b) => b.saved - a.saved);
 }
 
-const isLatest = draft => draft && readDraft(draft.id)?.text === draft.text;
+/** Tells other tabs which draft this one shows; none without an id. */
+export function markShown(id) {
+  shownId = id;
+  attempt(() => id ? localStorage.setItem(ownTab, id) : localStorage.removeItem(ownTab));
+}
 
-/** Stores and returns the next version of a draft. It becomes a new draft if there is no `previous` one, or if another tab has changed that. */
+export const isLatest = draft => draft && readDraft(draft.id)?.text === draft.text;
+const isShownElsewhere = ({id}) => storedKeys().some(key => key.startsWith(TAB) && key !== ownTab && localStorage.getItem(key) === id);
+
+/** Returns true if no other tab has changed a draft or shows it. */
+export const isExclusive = draft => isLatest(draft) && !isShownElsewhere(draft);
+
+/** Stores and returns the next version of a draft. It becomes a new draft unless the `previous` version is exclusive. */
 export function saveDraft(previous, content) {
-  const draft = {...content, id: isLatest(previous) ? previous.id : Math.random().toString(36).slice(2), saved: Date.now()};
+  const draft = {...content, id: isExclusive(previous) ? previous.id : newId(), saved: Date.now()};
   unstored.set(KEY + draft.id, draft);
   store();
   return draft;
@@ -46,16 +63,26 @@ export function discardDraft(draft) {
 
 /** Lists the drafts on the start page. */
 export function listDrafts() {
-  const rows = allDrafts().map(draft => make('li', [
+  const drafts = allDrafts().map(each => ({...each, lines: new Set(each.text.split('\n'))}));
+  const rows = drafts.map(draft => make('li', [
     make('a', draft.name, '', {href: DRAFT + draft.id}),
     make('span', new Date(draft.saved).toLocaleString([], {dateStyle: 'medium', timeStyle: 'medium'}), 'hint'),
     make('button', 'Discard', '', {onclick: () => {
-      if (confirm(`Discard your edits of ${draft.name}?`)) discardDraft(draft);
+      const elsewhere = isShownElsewhere(draft) ? ' A tab that still shows them stores them again.' : '';
+      if (confirm(`Discard your edits of ${draft.name}?${elsewhere}`)) discardDraft(draft);
       listDrafts();
     }}),
+    make('code', distinguishing(draft, drafts.filter(each => each.name === draft.name))),
   ]));
   $('draft-list').replaceChildren(...rows);
   $('drafts').hidden = !rows.length;
+}
+
+/** Returns two lines that tell a draft from its namesakes: those that the fewest of them have. */
+function distinguishing({lines}, namesakes) {
+  const counted = [...lines].map(line => ({line: line.trim(), count: namesakes.filter(each => each.lines.has(line)).length}));
+  return counted.filter(({line, count}) => line && count < namesakes.length).sort((a, b) => a.count - b.count)
+    .slice(0, 2).map(({line}) => line.slice(0, 200)).join('\n');
 }
 
 function attempt(access) {
@@ -66,10 +93,11 @@ function attempt(access) {
   }
 }
 
-// Another tab has changed a draft. An unstored version of it must not replace that change later.
+// Another tab has changed a draft. An unstored version of it must not replace that change later. scenario.js keeps the shown draft.
 addEventListener('storage', ({key}) => {
   const own = unstored.get(key);
-  if (unstored.delete(key)) saveDraft(null, own);
+  if (unstored.delete(key) && own.id !== shownId) saveDraft(null, own);
   listDrafts();
 });
+addEventListener('pagehide', () => markShown());
 addEventListener('beforeunload', event => unstored.size && event.preventDefault());

@@ -15,7 +15,7 @@ const TOKEN = /((?<=^|\s)#.*$)|("(?:[^"\\]|\\.)*"|'(?:[^']|'')*')|([\w.-]+(?=:(?
 const KINDS = ['', 'comment', 'string', 'key', 'number'];
 
 export class Editor {
-  #root; #field; #paint; #numbers; #forgetEdits; #language; #list = $('suggestions'); #offered = []; #chosen = 0;
+  #root; #field; #paint; #numbers; #forgetEdits; #language; #list = $('suggestions'); #offered = []; #chosen = 0; #offeredAt = 0;
 
   constructor(root) {
     this.#root = root;
@@ -32,6 +32,7 @@ export class Editor {
       if (event.isTrusted) this.#offer(false);
       else this.#close();
     });
+    for (const each of ['keydown', 'keyup', 'pointerup']) this.#field.addEventListener(each, () => this.#field.selectionStart === this.#offeredAt || this.#close());
     for (const each of ['keyup', 'pointerup']) this.#field.addEventListener(each, () => this.#explain());
     this.#field.addEventListener('blur', () => this.#close());
     this.#field.addEventListener('keydown', event => this.#onKey(event));
@@ -46,6 +47,8 @@ export class Editor {
     this.#field.value = text;
     this.#forgetEdits();
     this.#root.scrollTo(0, 0);
+    $('explained').textContent = '';
+    this.#close();
     this.mark([]);
   }
 
@@ -116,7 +119,7 @@ export class Editor {
   /** Offers what may stand here: while a word is written, or when it is asked for. */
   #offer(asked) {
     this.#close();
-    const cursor = this.#field.selectionStart;
+    const cursor = this.#offeredAt = this.#field.selectionStart;
     const word = /[\w.-]*$/.exec(this.text.slice(0, cursor))[0];
     if (!this.#language || !word && !asked || this.text.length > COLOURED_MAX) return;
     this.#offered = suggestions(this.#language.schema, this.text, cursor, this.#language.places).slice(0, OFFERED_MAX);

@@ -2,13 +2,15 @@
 import {$, make} from './dom.js';
 import {named} from './link.js';
 
+/** The title of each architecture, and the other names by which the search finds it. */
 const ARCHITECTURES = {
-  'aurora-global': 'Aurora Global Database',
-  'aurora-multi-az': 'Aurora Multi-AZ',
-  'rds-multi-az': 'RDS Multi-AZ',
-  'self-managed': 'Self-managed database',
-  'active-active-lww': 'Active-active, last writer wins',
+  'aurora-global': ['Aurora Global Database', 'Amazon AWS RDS PostgreSQL pg MySQL'],
+  'aurora-multi-az': ['Aurora Multi-AZ', 'Amazon AWS RDS PostgreSQL pg MySQL'],
+  'rds-multi-az': ['RDS Multi-AZ', 'Amazon AWS PostgreSQL pg'],
+  'self-managed': ['Self-managed database', 'self-hosted PostgreSQL pg Patroni'],
+  'active-active-lww': ['Active-active, last writer wins', 'LWW multi-master DynamoDB global tables'],
 };
+const architectureOf = text => ARCHITECTURES[/^ *architecture: ([\w-]+)/m.exec(text)?.[1]] ?? ['Aurora DSQL', 'Amazon AWS PostgreSQL pg'];
 const FEATURED = {
   'az-power-interruption': 'Zone loss',
   'region-loss': 'Region loss',
@@ -32,8 +34,7 @@ const wordsOf = text => text.toLowerCase().replaceAll('availability zone', 'zone
 /** Lists the scenarios. Their links carry `model`. */
 export function showGallery(scenarios, model) {
   const item = ({name, question, text}) => {
-    const architecture = ARCHITECTURES[/^ *architecture: ([\w-]+)/m.exec(text)?.[1]] ?? 'Aurora DSQL';
-    const parts = [make('b', FEATURED[name] ?? name), ' ', make('span', architecture, 'design'), ' ', make('span', question)];
+    const parts = [make('b', FEATURED[name] ?? name), ' ', make('span', architectureOf(text)[0], 'design'), ' ', make('span', question)];
     return make('li', make('a', parts, '', {href: named(name, model)}));
   };
   const featured = Object.keys(FEATURED).map(name => scenarios.find(each => each.name === name));
@@ -42,15 +43,16 @@ export function showGallery(scenarios, model) {
   }
   $('search').oninput = () => {
     const terms = wordsOf($('search').value);
-    const found = [...new Set([...featured, ...scenarios])].filter(each => matches(`${each.name} ${item(each).textContent}`, each.group, terms));
+    const found = [...new Set([...featured, ...scenarios])]
+      .filter(each => matches(`${each.name} ${item(each).textContent}`, `${each.group} ${architectureOf(each.text)[1]}`, terms));
     $('listed').replaceChildren(...(terms.length ? found : featured).map(item));
     $('matches').textContent = terms.length ? `${found.length} of ${scenarios.length} scenarios` : '';
   };
   $('search').oninput();
 }
 
-function matches(text, group, terms) {
+function matches(text, keywords, terms) {
   const words = wordsOf(text.replaceAll('-', ' '));
   return terms.every(term => SYNONYMS.find(each => each.includes(term))?.some(each => words.includes(each))
-    ?? `${text} ${group}`.toLowerCase().includes(term));
+    ?? `${text} ${keywords}`.toLowerCase().includes(term));
 }

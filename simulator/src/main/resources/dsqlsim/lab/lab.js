@@ -9,7 +9,7 @@ import {showGallery} from './gallery.js';
 import {modelNotice, pack} from './link.js';
 import {EXTENSION, editedName, resolve} from './origin.js';
 import {download} from './results.js';
-import {file, isEdited, load, opened, restorable, settled, submitField, switchTo} from './scenario.js';
+import {file, isEdited, leave, load, opened, restorable, settled, submitField, switchTo} from './scenario.js';
 import {clearView, currentView, openView, showStaleness, steps} from './view.js';
 
 $('place').textContent = place;
@@ -43,6 +43,7 @@ async function onAddress() {
   scrollTo(0, 0);
   if (!link) {
     document.title = 'dsqlsim web UI';
+    leave();
     return listDrafts();
   }
   load(link.scenario, draft);

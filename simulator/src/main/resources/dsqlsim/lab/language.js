@@ -3,8 +3,8 @@
 const KEY = /("[^"]*"|'[^']*'|[\w.*-]+):(?=\s|$)/y;
 
 /**
- * Where a place is: {path, word, key}. `path` are the fields around it from the outermost, '[]' for a list; `word` is what stands before it, and
- * `key` tells that a field's name belongs here, and no value.
+ * Where a place is: {path, word, key, comment}. `path` are the fields around it from the outermost, '[]' for a list; `word` is what stands before it, and
+ * `key` tells that a field's name belongs here, and no value. `comment` is true within a comment.
  */
 export function contextAt(text, cursor) {
   const before = text.slice(0, cursor);
@@ -13,6 +13,7 @@ export function contextAt(text, cursor) {
   const flows = [];
   let scalar = -1;
   let named = false;
+  let comment = false;
   lines.forEach((line, number) => {
     const last = number === lines.length - 1;
     let at = line.search(/\S|$/);
@@ -41,22 +42,22 @@ export function contextAt(text, cursor) {
         named = !last || !/^[\w.-]*$/.test(line.slice(at));
       }
     }
-    scan(line, at, flows);
+    comment = scan(line, at, flows) && last;
   });
   const word = /[\w.-]*$/.exec(before)[0];
   const path = [...blocks.map(each => each.name), ...flows.flatMap(each => each.list ? ['[]'] : each.key === null ? [] : [each.key])];
   const inner = flows.at(-1);
-  return {path, word, key: inner ? !inner.list && inner.key === null : !named};
+  return {path, word, key: inner ? !inner.list && inner.key === null : !named, comment};
 }
 
 const bare = key => key.replace(/^["']|["']$/g, '');
 
-/** What braces and brackets a line leaves open. */
+/** Records the braces and brackets that a line leaves open. Returns true if the line ends in a comment. */
 function scan(line, from, flows) {
   for (let at = from; at < line.length; at++) {
     const inner = flows.at(-1);
     const each = line[at];
-    if (each === '#' && /\s/.test(line[at - 1] ?? ' ')) return;
+    if (each === '#' && /\s/.test(line[at - 1] ?? ' ')) return true;
     if (inner && !inner.list && inner.key === null) {
       KEY.lastIndex = at;
       const key = KEY.exec(line);
@@ -66,7 +67,7 @@ function scan(line, from, flows) {
         continue;
       }
     }
-    if (each === '"' || each === "'") {
+    if ((each === '"' || each === "'") && /[\s[{,:]/.test(line[at - 1] ?? ' ')) {
       const end = line.indexOf(each, at + 1);
       if (end < 0) return;
       at = end;
@@ -92,7 +93,8 @@ function find(schema, path) {
 
 /** What may stand at a place, [{name, about}]: fields that are not there yet, or values. `places` are the names of regions. */
 export function suggestions(schema, text, cursor, places) {
-  const {path, word, key} = contextAt(text, cursor);
+  const {path, word, key, comment} = contextAt(text, cursor);
+  if (comment) return [];
   const found = find(schema, path).flatMap(forms);
   const known = new Map();
   if (key) {

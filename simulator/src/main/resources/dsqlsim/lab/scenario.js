@@ -1,6 +1,6 @@
 // The open scenario. The editor's text is its only state, and every change of that text is stored as a draft.
 import {$} from './dom.js';
-import {DRAFT, allDrafts, discardDraft, saveDraft} from './drafts.js';
+import {DRAFT, allDrafts, discardDraft, isExclusive, isLatest, markShown, saveDraft} from './drafts.js';
 import {Editor} from './editor.js';
 import {ask} from './engine.js';
 import {editedName} from './origin.js';
@@ -34,6 +34,13 @@ export const restorable = () => !isEdited() && allDrafts().find(each => each.ori
 export function load(scenario, stored = null) {
   [opened, draft, address] = [scenario, stored, location.hash];
   editor.text = draft?.text ?? opened.text;
+  markShown(draft?.id);
+}
+
+/** Releases the draft when the page no longer shows the editor. */
+export function leave() {
+  draft = null;
+  markShown();
 }
 
 /** Shows another draft of the open scenario, or none. The present draft stays stored, and the browser's Back button returns to it. */
@@ -42,11 +49,15 @@ export function switchTo(stored) {
   load(opened, stored);
 }
 
-/** Resolves when the edits that controls have requested are in the text. */
-export const settled = () => lastEdit;
+/** Resolves when the edits that controls have requested are in the text. Its value is the reason if the last one is refused. */
+export const settled = () => pendingEdits ? lastEdit : undefined;
 
-/** Submits a value that is still being typed into a parameter's field. A click does that by itself, but leaving the page does not. */
-export const submitField = () => document.querySelector('.slider :focus')?.blur();
+/** Submits a value that is still being typed into a parameter's field. The field keeps the focus. */
+export function submitField() {
+  const field = document.querySelector('.slider input:focus');
+  field?.blur();
+  field?.focus({preventScroll: true});
+}
 
 /** Lets the simulator edit the text, after all earlier edits. It takes the first choice that is valid, or else resolves to the reason. */
 export function edit(name, ...choices) {
@@ -66,12 +77,23 @@ addEventListener('beforeunload', event => {
   if (pendingEdits) event.preventDefault();
 });
 
-// Browsers ignore frequent changes of the address, so it changes only when a draft begins or ends.
-editor.onChange(() => {
-  if (!isEdited()) discardDraft(draft);
+/** Stores the text. Browsers ignore frequent changes of the address, so it changes only when a draft begins or ends. */
+function store() {
+  if (!isEdited() && isExclusive(draft)) discardDraft(draft);
   draft = isEdited() ? saveDraft(draft, {name: opened.name, origin: opened.origin, text: editor.text}) : null;
+  markShown(draft?.id);
   const wanted = draft ? DRAFT + draft.id : opened.origin;
   if (location.hash !== address || wanted === address) return;
   history.replaceState(null, '', wanted);
   address = location.hash;
-});
+}
+
+/** Stores the text again if another tab has discarded its draft, or has changed it while this tab had no mark. */
+function keepStored() {
+  if (draft && !isLatest(draft)) store();
+  else markShown(draft?.id);
+}
+
+editor.onChange(store);
+addEventListener('storage', keepStored);
+addEventListener('pageshow', keepStored);

@@ -230,6 +230,6 @@ class Slider {
     const problem = await edit('set', ...values.map(value => ({id: this.#assumption.id, value})));
     if (this.#input === input) this.#input = null;
     this.error.textContent = problem ? `${values[0] || 'The change'} was not applied: ${problem}` : '';
-    if (!problem && !isWaiting()) $('run').click();
+    if (!problem && !isWaiting()) $('run').onclick(); // A real click would submit the next field while it is being typed.
   }
 }

@@ -1,7 +1,7 @@
 // The step view: stops a run at a breakpoint and follows one transaction. The simulator returns all steps at once, so stepping back is free.
 import {$, make, rowTitle, table} from './dom.js';
 import {edit, file, settled} from './scenario.js';
-import {work} from './work.js';
+import {cancel, work} from './work.js';
 
 const SVG = 'http://www.w3.org/2000/svg';
 
@@ -57,6 +57,7 @@ export class Steps {
   }
 
   close() {
+    cancel('step');
     $('steps').hidden = $('stopped').hidden = true;
     this.#told = null;
     this.showStaleness();

@@ -3,10 +3,10 @@ import {Assessment} from './assessment.js';
 import {showLesson} from './course.js';
 import {$} from './dom.js';
 import {clearResults, markStale, revealRun, showComparison, showDifferences, showRun} from './results.js';
-import {editor, file, opened} from './scenario.js';
+import {editor, file, opened, submitField} from './scenario.js';
 import {clearSliders, showSliders} from './sliders.js';
 import {Steps} from './steps.js';
-import {finish, isAssessing, work} from './work.js';
+import {cancel, finish, work} from './work.js';
 
 const assessment = new Assessment();
 export const steps = new Steps();
@@ -60,9 +60,9 @@ async function assess(alternative = '') {
       else if (partial) assessment.show(JSON.parse(partial), shown.assess);
       else $('state').textContent = `Simulating: ${stage}`;
     },
-    stop: () => assessment.stop(),
+    stop: () => record('assess', assessment.stop() ?? shown.assess),
   }});
-  if (result) assessment.show(result, result.request);
+  if (result) assessment.finish(result);
 }
 
 export function clearView() {
@@ -98,9 +98,13 @@ $('compare').onclick = compare;
 $('assess').onclick = () => assess();
 $('alternative').onchange = () => assess($('alternative').value);
 $('close-assessment').onclick = () => {
-  if (isAssessing()) finish('Cancelled.');
+  cancel('assess');
   assessment.clear();
 };
+// On a touch screen, a button can leave the focus in a field.
+addEventListener('click', ({target}) => target.closest('button') && submitField(), {capture: true});
 addEventListener('keydown', event => {
-  if (event.key === 'Enter' && (event.ctrlKey || event.metaKey) && !$('bench').hidden) run();
+  if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || $('bench').hidden) return;
+  event.preventDefault();
+  $('run').click();
 });

@@ -8,6 +8,8 @@ import {editor, file, isEdited, opened, settled} from './scenario.js';
 const UNASKED_MAX_MS = 60_000;
 
 let running = null;
+/** True while the status says that the scenario has errors. */
+let showsErrors = false;
 
 /** Ends the request in progress, and shows a status. */
 export function finish(status = '') {
@@ -15,18 +17,23 @@ export function finish(status = '') {
   running?.abort();
   running?.watcher?.stop();
   running = null;
+  showsErrors = false;
   $('cancel').hidden = $('progress').hidden = true;
   $('state').textContent = status;
 }
 
-export const isAssessing = () => running?.name === 'assess';
+/** Cancels the request in progress if it has this name. */
+export const cancel = name => running?.name === name && finish('Cancelled.');
+
+/** Clears the status if it reports errors of the scenario. */
+export const clearErrorStatus = () => showsErrors && finish();
 
 /** Returns true if the user has asked for something that starts after the pending edits. */
 export const isWaiting = () => running && !running.request && running.name !== 'diff';
 
 /**
  * Asks the simulator about the scenario. Resolves to the answer with its `request`, or to undefined if it fails or is replaced.
- * A run that an address started (`unasked`) has a time limit. A `watcher` has `begin(request)`, `event(partial)` and `stop()`.
+ * A run that an address started (`unasked`) has a time limit. A `watcher` has `begin(request)`, `event(partial)`, and `stop()` for a request without an answer.
  */
 export async function work(name, options = {}, {unasked = false, watcher} = {}) {
   const what = JSON.stringify([name, options, editor.text]);
@@ -34,7 +41,7 @@ export async function work(name, options = {}, {unasked = false, watcher} = {}) 
     clearTimeout(running.limit);
     return; // The first caller gets the answer.
   }
-  if (isAssessing() && !confirm('This stops the assessment that is running. Continue?')) return;
+  if (running?.name === 'assess' && !confirm('This stops the assessment that is running. Continue?')) return;
   finish();
   const own = running = Object.assign(new AbortController(), {name, what, unasked, watcher});
   if (unasked && (isEdited() || !opened.bundled)) {
@@ -43,13 +50,19 @@ export async function work(name, options = {}, {unasked = false, watcher} = {}) 
   $('progress').value = 0;
   $('cancel').hidden = $('progress').hidden = false;
   try {
-    await settled();
+    if (await settled()) throw new Error('Nothing ran, because the last change was not applied.');
     const request = own.request = {...file(), ...options};
-    if (!await check()) throw new Error('The scenario has errors. They are listed below the editor.');
+    const isValid = await check();
     if (own !== running) return;
+    if (!isValid) {
+      finish('The scenario has errors. They are listed below the editor.');
+      showsErrors = true;
+      return;
+    }
     watcher?.begin(request);
     const answer = await ask(name, request, share => $('progress').value = share, own, watcher?.event);
     if (own !== running) return;
+    own.watcher = null;
     finish('Done.');
     return {...answer, request};
   } catch (e) {
@@ -58,4 +71,4 @@ export async function work(name, options = {}, {unasked = false, watcher} = {}) 
 }
 
 $('cancel').onclick = () => finish('Cancelled.');
-editor.onChange(() => running?.unasked && finish());
+editor.onChange(() => running?.unasked && finish('The automatic run stopped, because the scenario changed.'));

@@ -59,6 +59,20 @@ class LabAssessmentPageTest {
             assertThat(cell("instance", 1).getText()).startsWith("FAIL");
             assertThat(driver.findElement(By.cssSelector("#options article")).getText())
                     .contains("reader");
+
+            String finished = element("assessment").getText();
+            driver.executeScript("""
+                    const send = fetch;
+                    window.fetch = (url, options) => url === 'api/assess' ? new Promise(() => {}) : send(url, options);
+                    """);
+            driver.findElement(By.cssSelector("#alternative option:last-child")).click();
+            browser.until("$('document').hidden");
+            element("cancel").click();
+            assertThat(element("assessment").getText()).isEqualTo(finished);
+
+            driver.get(cell("instance", 1).getDomProperty("href"));
+            browser.until("!$('cell').hidden");
+            assertThat(element("question").getText()).startsWith("What happens in this failure? Server lost (");
         }
     }
 

@@ -151,13 +151,64 @@ class LabEditsPageTest {
         element("scenario").sendKeys(" mine");
         driver.executeScript("""
                 Storage.prototype.setItem = setItem;
-                const key = localStorage.key(0);
+                const key = 'dsqlsim-draft-' + location.hash.split('=')[1];
                 localStorage[key] = localStorage[key].replace('# first', '# first theirs');
                 dispatchEvent(new StorageEvent('storage', {key}));
                 """);
         assertThat(element("unstored").isDisplayed()).isFalse();
         element("scenario").sendKeys("!");
         assertThat(stored()).contains("# first mine!", "# first theirs");
+    }
+
+    @Test
+    void aTabStoresItsTextAgainIfItsDraftWasReplaced() {
+        startPage();
+        follow("{shows: []}");
+        element("scenario").sendKeys("# mine");
+        driver.executeScript("""
+                const key = 'dsqlsim-draft-' + location.hash.split('=')[1];
+                localStorage[key] = localStorage[key].replace('# mine', '# theirs');
+                dispatchEvent(new Event('pageshow'));
+                """);
+        driver.navigate().refresh();
+        browser.until("$('scenario').value");
+        assertThat(text()).isEqualTo(TEXT + "# mine");
+
+        element("questions").click();
+        browser.until("!$('gallery').hidden");
+        assertThat(driver.findElements(By.cssSelector("#drafts code")))
+                .extracting(WebElement::getText)
+                .containsExactly("# mine", "# theirs");
+    }
+
+    @Test
+    void theStatusAndTheHintFollowTheText() {
+        startPage();
+        driver.executeScript(HOLD);
+        follow("{}");
+        element("scenario").sendKeys("seed: x");
+        assertThat(element("state").getText()).startsWith("The automatic run stopped");
+        element("run").click();
+        browser.until("$('cancel').hidden && $('explained').textContent");
+        assertThat(element("state").getText()).startsWith("The scenario has errors");
+
+        element("scenario").sendKeys(Keys.BACK_SPACE, "2");
+        browser.until("!$('problems').firstChild");
+        assertThat(element("state").getText()).isEmpty();
+        follow("{name: 'other.yaml', shows: []}");
+        assertThat(element("explained").getText()).isEmpty();
+    }
+
+    @Test
+    void aCompletionEndsWhenTheCursorLeavesItsWord() {
+        startPage();
+        follow("{shows: []}");
+        element("scenario").sendKeys("seed: 1");
+        browser.until("$('explained').textContent");
+        new Actions(driver).sendKeys(" # note", Keys.ENTER, "warm").perform();
+        assertThat(element("suggestions").isDisplayed()).isTrue();
+        new Actions(driver).sendKeys(Keys.HOME, Keys.LEFT, Keys.ENTER).perform();
+        assertThat(text()).isEqualTo(TEXT + "seed: 1 # note\n\nwarm");
     }
 
     @Test
@@ -180,7 +231,7 @@ class LabEditsPageTest {
         typeValue("3ms");
         assertThat(driver.executeScript(ASKS_BEFORE_CLOSING)).isEqualTo(true);
         driver.executeScript("release()");
-        browser.until("localStorage.length");
+        browser.until("location.hash.startsWith('#draft=')");
         assertThat(driver.executeScript(ASKS_BEFORE_CLOSING)).isEqualTo(false);
     }
 
@@ -208,6 +259,9 @@ class LabEditsPageTest {
         element("run").click();
         browser.until("$('cancel').hidden");
         assertThat(element("changes").getText()).contains("soon was not applied");
+        typeValue("later" + Keys.chord(Keys.CONTROL, Keys.ENTER));
+        browser.until("$('cancel').hidden");
+        assertThat(element("state").getText()).startsWith("Nothing ran");
 
         driver.executeScript(HOLD + HOLD_EDIT);
         typeValue("3ms");

@@ -108,6 +108,9 @@ class LabResultPageTest {
         browser.until("!$('gallery').hidden");
         assertThat(found(" ")).hasSize(8).contains("Zone loss", "Region partition");
         assertThat(found("TPC-b")).containsExactly("tpc-b");
+        assertThat(found("postgres")).contains("Zone loss", "Manual failover");
+        assertThat(found("RDS MySQL")).contains("Manual failover").doesNotContain("Region loss");
+        assertThat(found("dynamodb")).contains("lww-clock-skew");
         for (String words : List.of("AZ loss", "zone outage", "availability zone failure")) {
             assertThat(found(words)).startsWith("Zone loss").doesNotContain("Region loss");
         }

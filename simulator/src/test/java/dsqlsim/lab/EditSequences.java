@@ -22,7 +22,9 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -35,7 +37,7 @@ import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.interactions.Actions;
 
 /**
- * Applies random sequences of the web UI's controls. After each, the page's run, its link and its downloaded file have the same
+ * Applies random sequences of the web UI's controls, shortcuts and tabs. After each, the page's run, its link and its downloaded file have the same
  * fingerprint, and no edit is missing. {@code -Ddsqlsim.lab.first=N} selects the first sequence, and {@code -Ddsqlsim.lab.sequences=N} their number.
  */
 public final class EditSequences {
@@ -63,7 +65,23 @@ public final class EditSequences {
              "topology": {"regions": ["us-east-1"], "shards": 1, "partitions": 1},
              "settings": {"adjudicator.check-time": "40us"}, "faults": [],
              "workload": [{"arrivals": "9/s", "timeout": "1s", "transactions": {"writes": 1}}]}
+            """, """
+            dsqlsim: 1
+            duration: 1s
+            topology:
+              architecture: dsql-single-region
+              regions: [us-east-1]
+              shards: 1
+              partitions: 1
+            workload:  # notes
+              - region: us-east-1
+                arrivals: 9/s
+                timeout: 1s
+                transactions: {writes: 1}
             """);
+
+    /** A value at the end of its line, for which the editor has completions. */
+    private static final Pattern COMPLETED = Pattern.compile("(?m)(region|architecture): [\\w-]+$");
 
     private static final List<String> PARAMETERS = List.of("journal.persist", "network.zone", "adjudicator.check-time");
     private static final int ACTIONS = 6;
@@ -88,10 +106,35 @@ public final class EditSequences {
             };
             """;
 
+    /**
+     * While {@code intercept} is set, a simulating request gets that answer, or none for 'hold'. Cancel then always meets a running
+     * request, and no sequence waits for an assessment.
+     */
+    private static final String INTERCEPT = """
+            const intercepts = name => window.intercept && /(run|compare|assess|step)$/.test(name) && (window.intercepted = true);
+            const send = fetch;
+            window.fetch = (url, options) => !intercepts(url) ? send(url, options)
+              : new Promise(reply => intercept === 'hold' || reply(new Response(JSON.stringify({answer: intercept}) + '\\n')));
+            const post = Worker.prototype.postMessage;
+            Worker.prototype.postMessage = function (message) {
+              if (!intercepts(message.name)) post.call(this, message);
+              else if (intercept !== 'hold') realSetTimeout(answer => this.onmessage({data: {id: message.id, answer}}), 0, intercept);
+            };
+            """;
+
+    private static final String ASSESSMENT = """
+            {name: 'a', status: {text: 'PASS', tone: 'good'}, answer: 'It passes.', options: [], alternatives: ['aurora-global'], report: '',
+             cells: [{failure: 'zone', title: 'Zone lost', architecture: 'dsql', status: 'PASS', effect: 'back in 2 s', scenario: ''}]}
+            """;
+
     private enum Control {
         TYPE_NOTE,
         TYPE_LOAD,
+        TYPE_COMMENT,
         UNDO,
+        REDO,
+        CTRL_ENTER,
+        CANCEL,
         SET,
         EMPTY_FIELD,
         RESET,
@@ -102,7 +145,9 @@ public final class EditSequences {
         GO_BACK,
         REOPEN,
         SAME_NAME,
-        SECOND_TAB,
+        EDIT_IN_SECOND_TAB,
+        EDIT_BESIDE_SECOND_TAB,
+        DROP_IN_SECOND_TAB,
         COPY,
         DOWNLOAD
     }
@@ -119,13 +164,14 @@ public final class EditSequences {
     private final Version original;
     private final Deque<Version> undoable = new ArrayDeque<>();
 
-    /** The drafts of the open file that the user has left, the latest first. */
-    private final Deque<Version> left = new ArrayDeque<>();
+    /** The drafts of the open file that the user has left, by the {@link #counter} at which each was stored. */
+    private final NavigableMap<Integer, Version> left = new TreeMap<>();
 
     /** The drafts of other files with the same name. */
     private final List<String> namesakes = new ArrayList<>();
 
     private Version current;
+    private int currentStoredAt;
     private String steppedText;
     private int counter;
 
@@ -163,8 +209,7 @@ public final class EditSequences {
                 "Browser.grantPermissions",
                 Map.of("permissions", List.of("clipboardReadWrite", "clipboardSanitizedWrite")));
         driver.executeCdpCommand("Emulation.setFocusEmulationEnabled", Map.of("enabled", true));
-        Map<String, Object> script =
-                driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", WITHOUT_FRAMES));
+        Map<String, Object> script = prepareTab(driver);
         driver.get("about:blank");
         driver.get(address);
         browser.until("!$('gallery').hidden");
@@ -182,6 +227,11 @@ public final class EditSequences {
         driver.get(address);
     }
 
+    private static Map<String, Object> prepareTab(ChromeDriver driver) {
+        return driver.executeCdpCommand(
+                "Page.addScriptToEvaluateOnNewDocument", Map.of("source", WITHOUT_FRAMES + INTERCEPT));
+    }
+
     private void run() throws Exception {
         driver.executeScript("localStorage.clear()");
         openFile(original.text());
@@ -194,6 +244,7 @@ public final class EditSequences {
                 apply(control);
                 idle();
                 assertThat(text()).as("%s after %s", name, applied).isEqualTo(current.text());
+                assertThat(storedTexts()).as("the drafts of %s after %s", name, applied).containsAll(drafts());
             }
         }
         click("run");
@@ -226,8 +277,9 @@ public final class EditSequences {
 
     private boolean applies(Control control) {
         return switch (control) {
-            case UNDO -> !undoable.isEmpty();
-            case RESET, REOPEN -> isEdited();
+            case TYPE_COMMENT -> COMPLETED.matcher(current.text()).find();
+            case UNDO, REDO -> !undoable.isEmpty();
+            case RESET, REOPEN, EDIT_BESIDE_SECOND_TAB, DROP_IN_SECOND_TAB -> isEdited();
             case RESTORE -> !isEdited() && !left.isEmpty();
             default -> true;
         };
@@ -240,18 +292,28 @@ public final class EditSequences {
             case UNDO -> {
                 element("scenario").sendKeys(Keys.chord(Keys.CONTROL, "z"));
                 current = undoable.pop();
+                currentStoredAt = counter++;
             }
+            case REDO -> {
+                String redo = any(List.of(Keys.chord(Keys.CONTROL, "y"), Keys.chord(Keys.CONTROL, Keys.SHIFT, "z")));
+                element("scenario").sendKeys(Keys.chord(Keys.CONTROL, "z"), redo);
+                currentStoredAt = counter++;
+            }
+            case TYPE_COMMENT -> typeComment();
+            case CTRL_ENTER -> runWithKeyboard();
+            case CANCEL -> cancel();
             case SET -> set(true, () -> {});
             case EMPTY_FIELD -> emptyField();
             case RESET -> {
                 browser.until("!$('reset').hidden");
-                left.push(current);
+                left.put(currentStoredAt, current);
                 show(original, () -> click("reset"));
             }
             case RESTORE -> {
                 element("scenario").click();
                 browser.until("$('reset').hidden");
-                show(left.pop(), () -> click("restore"));
+                currentStoredAt = left.lastKey();
+                show(left.remove(currentStoredAt), () -> click("restore"));
             }
             case STEP -> findStep();
             case INJECT -> inject();
@@ -275,7 +337,9 @@ public final class EditSequences {
                 browser.until("!$('scenario').value.includes('another file')");
                 reopen(() -> {});
             }
-            case SECOND_TAB -> editInSecondTab();
+            case EDIT_IN_SECOND_TAB -> editInSecondTab();
+            case EDIT_BESIDE_SECOND_TAB -> editBesideSecondTab();
+            case DROP_IN_SECOND_TAB -> dropInSecondTab();
             case COPY -> rightAfterTyping(this::copy);
             case DOWNLOAD -> rightAfterTyping(this::download);
         }
@@ -293,6 +357,67 @@ public final class EditSequences {
         String load = String.valueOf(3 + counter++ % 6);
         typeAfter("\\d(?=/s)", 1, load);
         edited("load", load + "/s");
+    }
+
+    /** The comment ends in the start of a value, which Enter must not complete. */
+    private void typeComment() {
+        typeAfter(COMPLETED.pattern(), 0, " #");
+        browser.until("$('explained').textContent");
+        String words = " c" + counter++ + " us";
+        new Actions(driver).sendKeys(words).perform();
+        if (random.nextBoolean()) {
+            pressWithControl(Keys.SPACE);
+        }
+        new Actions(driver).sendKeys(Keys.ENTER).perform();
+        edited(words, "#" + words + "\n");
+        undoable.clear(); // The browser decides whether the line break is an undo step of its own.
+    }
+
+    /** Presses Ctrl-Enter right after typing into a field or the editor. The result must be that of the new text. */
+    private void runWithKeyboard() throws InvalidScenario {
+        if (random.nextBoolean()) {
+            set(false, () -> pressWithControl(Keys.ENTER));
+        } else {
+            typeLoad();
+            pressWithControl(Keys.ENTER);
+            idle();
+        }
+        assertThat(fingerprint()).as("the run of Ctrl-Enter").isEqualTo(fingerprint(current.text(), List.of()));
+    }
+
+    private void pressWithControl(Keys key) {
+        new Actions(driver).keyDown(Keys.CONTROL).sendKeys(key).keyUp(Keys.CONTROL).perform();
+    }
+
+    /** Cancels a job that starts beside a finished assessment. Every result must stay. */
+    private void cancel() {
+        driver.executeScript("window.intercept = " + ASSESSMENT);
+        click("assess");
+        idle();
+        click("step");
+        String before = results();
+        driver.executeScript("window.intercept = 'hold'; window.intercepted = false");
+        String job = any(List.of("run", "compare", "assess", "alternative", "find"));
+        if (job.equals("alternative")) {
+            driver.findElement(By.cssSelector("#alternative option:last-child")).click();
+        } else {
+            click(job);
+        }
+        browser.until("window.intercepted");
+        if (job.equals("find") && random.nextBoolean()) {
+            click("leave");
+            steppedText = null;
+        } else {
+            click("cancel");
+            assertThat(results()).as("the results after cancelling %s", job).isEqualTo(before);
+        }
+        assertThat(property("state", "textContent")).isEqualTo("Cancelled.");
+        driver.executeScript("window.intercept = null");
+        click("close-assessment");
+    }
+
+    private String results() {
+        return property("results", "innerText") + property("document", "hidden") + value("alternative");
     }
 
     /** Types behind a random match, over its last characters. */
@@ -391,19 +516,6 @@ public final class EditSequences {
         return Pattern.compile("unplugged-").matcher(text).results().count();
     }
 
-    private void editInSecondTab() {
-        String first = driver.getWindowHandle();
-        String url = driver.getCurrentUrl();
-        driver.switchTo().newWindow(WindowType.TAB).get(url);
-        browser.until("$('scenario').value && $('cancel').hidden");
-        assertThat(text()).as("the second tab").isEqualTo(current.text());
-        typeAfter("notes", 0, " tab" + counter++);
-        left.push(new Version(text(), current.edits()));
-        driver.close();
-        driver.switchTo().window(first);
-        typeNote();
-    }
-
     /** Records the page's text after an edit. It must have every edit so far. Null words undo the edit of a key. */
     private void edited(String key, String words) {
         Map<String, String> edits = new HashMap<>(current.edits());
@@ -414,6 +526,75 @@ public final class EditSequences {
             undoable.push(current);
         }
         current = new Version(text, edits);
+        currentStoredAt = counter++;
+    }
+
+    // ---- two tabs
+
+    /** The first tab is left alone, and its text must stay stored. */
+    private void editInSecondTab() {
+        String first = openSecondTab();
+        if (random.nextBoolean()) {
+            typeAfter("notes", 0, " tab" + counter++);
+            left.put(counter++, new Version(text(), current.edits()));
+        } else {
+            paste(original.text().replace("notes", "notes pasted" + counter++));
+            left.put(counter++, new Version(text(), Map.of()));
+        }
+        closeSecondTab(first);
+    }
+
+    /** The second tab is left alone, and its text must stay stored after it has closed. */
+    private void editBesideSecondTab() {
+        String first = openSecondTab();
+        String second = driver.getWindowHandle();
+        driver.switchTo().window(first);
+        left.put(currentStoredAt, current);
+        typeNote();
+        driver.switchTo().window(second);
+        closeSecondTab(first);
+    }
+
+    /** The second tab returns to the original text, or discards the draft that the first tab shows. */
+    private void dropInSecondTab() {
+        String draft = hash();
+        String first = openSecondTab();
+        if (random.nextBoolean()) {
+            paste(original.text());
+            closeSecondTab(first);
+            return;
+        }
+        startPage();
+        driver.executeScript("window.confirm = () => true");
+        driver.findElement(By.cssSelector("#drafts li:has([href='" + draft + "']) button")).click();
+        closeSecondTab(first);
+        browser.until("location.hash !== '" + draft + "'");
+        currentStoredAt = counter++;
+    }
+
+    /** Opens the current address in a new tab, and returns the handle of the first tab. */
+    private String openSecondTab() {
+        String first = driver.getWindowHandle();
+        String url = driver.getCurrentUrl();
+        driver.switchTo().newWindow(WindowType.TAB);
+        prepareTab(driver);
+        driver.get(url);
+        browser.until("$('scenario').value");
+        assertThat(text()).as("the second tab").isEqualTo(current.text());
+        return first;
+    }
+
+    /** Also waits until the first tab can see that the second has closed. */
+    private void closeSecondTab(String first) {
+        driver.close();
+        driver.switchTo().window(first);
+        browser.until("Object.keys(localStorage).filter(key => key.startsWith('dsqlsim-tab-')).length <= "
+                + (isEdited() ? 1 : 0));
+    }
+
+    private void paste(String text) {
+        driver.executeScript("arguments[0].focus(); arguments[0].select()", element("scenario"));
+        driver.executeCdpCommand("Input.insertText", Map.of("text", text));
     }
 
     // ---- navigation
@@ -441,12 +622,23 @@ public final class EditSequences {
         steppedText = null;
     }
 
-    private void everyDraftOpens() {
+    private List<String> storedTexts() {
+        List<?> texts = (List<?>) driver.executeScript(
+                "return import('./drafts.js').then(({allDrafts}) => allDrafts().map(each => each.text))");
+        return texts.stream().map(String::valueOf).toList();
+    }
+
+    /** Returns the texts that must be stored. */
+    private List<String> drafts() {
         List<String> expected = new ArrayList<>(namesakes);
-        left.forEach(each -> expected.add(each.text()));
+        left.values().forEach(each -> expected.add(each.text()));
         if (isEdited()) {
             expected.add(current.text());
         }
+        return expected;
+    }
+
+    private void everyDraftOpens() {
         startPage();
         Object drafts = driver.executeScript("""
                 return (async () => {
@@ -463,7 +655,7 @@ public final class EditSequences {
                 """);
         assertThat(((List<?>) drafts).stream().map(String::valueOf))
                 .as("the drafts on the start page")
-                .containsExactlyInAnyOrderElementsOf(expected);
+                .containsExactlyInAnyOrderElementsOf(drafts());
     }
 
     // ---- what leaves the page
