@@ -3,12 +3,15 @@ package dsqlsim.cli;
 import static dsqlsim.cli.ShellCommand.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.lab.LabEngine;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.conclude.Reproduction;
+import dsqlsim.scenario.parse.ScenarioReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -72,6 +75,31 @@ class PrintedCommandsTest {
         CopiedCommands copied = copy("diff FILE FILE" + QUESTION);
         assertThat(copied.terminal).isEqualTo(copied.page);
         checkRows(copied, 2);
+    }
+
+    @Test
+    void twoVersionsOfOneFileEachHaveTheirCommand() throws Exception {
+        List<String> texts = List.of(SYSTEM, SYSTEM.replace("5/s", "7/s") + "question: It's 100% \\n?  # why\n");
+        List<String> arguments = new ArrayList<>(List.of("diff"));
+        List<String> fingerprints = new ArrayList<>();
+        for (String text : texts) {
+            Path file = Files.writeString(folder.resolve("system.yaml"), text);
+            String json = ShellCommand.run(List.of("run", file.toString(), "--json", "-"));
+            fingerprints.add(ResultJson.read(json).run().fingerprint());
+            arguments.add(Files.writeString(folder.resolve(arguments.size() + ".json"), json).toString());
+        }
+        arguments.addAll(List.of("--html", "-"));
+        String inWebUi = LabEngine.diff(
+                ScenarioReader.read("system.yaml", texts.get(0), List.of()),
+                ScenarioReader.read("system.yaml", texts.get(1), List.of()),
+                _ -> {});
+        for (String page : List.of(ShellCommand.run(arguments), JSON.readTree(inWebUi).get("report").asString())) {
+            List<String> repeated = new ArrayList<>();
+            for (String command : commands(rendered(page), "")) {
+                repeated.add(run(command).run().fingerprint());
+            }
+            assertThat(repeated).isEqualTo(fingerprints).doesNotHaveDuplicates();
+        }
     }
 
     @Test

@@ -491,9 +491,13 @@ public final class DiffReport {
                 && expected().stream().noneMatch(text -> change.name().equals(EXPECTATION + text));
     }
 
-    /** Returns the label of a metric. The table of requests calls {@code gave-up} Failed. */
+    /** Returns the label of a metric. It is its name, unless that does not say what is counted. */
     private static String title(JudgedChange change) {
-        return change.name().equals("gave-up") ? "Failed" : change.name();
+        return switch (change.name()) {
+            case "gave-up" -> "failed requests";
+            case "unknown" -> "commits with unknown outcome";
+            default -> change.name();
+        };
     }
 
     private String difference(JudgedChange change) {

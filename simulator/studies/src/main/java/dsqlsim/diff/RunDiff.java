@@ -149,7 +149,21 @@ public final class RunDiff {
 
     /** Two results that were read from files. */
     public static RunDiff ofFiles(String labelA, RunResult a, String labelB, RunResult b) {
-        return new RunDiff(ComparedSide.ofFile(labelA, a), ComparedSide.ofFile(labelB, b), null);
+        return a.scenario().path().equals(b.scenario().path()) && !yamlOf(a).equals(yamlOf(b))
+                ? ofVersions(labelA, a, labelB, b)
+                : new RunDiff(ComparedSide.ofFile(labelA, a), ComparedSide.ofFile(labelB, b), null);
+    }
+
+    /** Compares the results of two versions of a scenario. No file holds both, so each command contains its text. */
+    public static RunDiff ofVersions(String labelA, RunResult a, String labelB, RunResult b) {
+        return new RunDiff(
+                ComparedSide.ofFile(labelA, Reproduction.withPipedScenario(a)),
+                ComparedSide.ofFile(labelB, Reproduction.withPipedScenario(b)),
+                null);
+    }
+
+    private static String yamlOf(RunResult result) {
+        return result.scenario().inputs() == null ? "" : result.scenario().inputs().yaml();
     }
 
     /**

@@ -110,7 +110,18 @@ public final class Reproduction {
         return piped("run", scenario, seed);
     }
 
-    /** Does the same for another subcommand. */
+    /** Returns a result whose command passes its stored scenario on standard input. A command that names no file stays as it is. */
+    public static RunResult withPipedScenario(RunResult result) {
+        String named = PROGRAM + "run " + quoted(result.scenario().path()) + " ";
+        String command = result.run().reproduce();
+        if (result.scenario().inputs() == null || command == null || !command.startsWith(named)) {
+            return result;
+        }
+        String piped = printf(result.scenario().inputs().yaml()) + " | " + PROGRAM + "run " + STANDARD_INPUT;
+        return withCommand(result, piped + " " + command.substring(named.length()));
+    }
+
+    /** Returns the command of another subcommand, with the scenario's text on standard input. */
     public static String piped(String subcommand, Scenario scenario, long seed) {
         return printf(SharedText.scenario(scenario.source().text())) + " | "
                 + line(PROGRAM + subcommand, STANDARD_INPUT, scenario, seed, true);
