@@ -338,13 +338,13 @@
     'latency': function () {
       var series = [];
       workloads.forEach(function (name, i) {
-        series.push(line(name + ' p50', joined(values('latency-p50', name), mean), {color: colour(i), lineStyle: {width: 2}}));
-        series.push(line(name + ' p99', joined(values('latency-p99', name), highest), {color: colour(i), lineStyle: {width: 1.2, type: [4, 3]}}));
+        series.push(line(name + ' mean p50', joined(values('latency-p50', name), mean), {color: colour(i), lineStyle: {width: 2}}));
+        series.push(line(name + ' highest p99', joined(values('latency-p99', name), highest), {color: colour(i), lineStyle: {width: 1.2, type: [4, 3]}}));
       });
       var bands = [];
       workloads.forEach(function (name, i) {
-        bands.push(band(name + ' p50', values('latency-p50', name), values('latency-p90', name), colour(i), 0.14));
-        bands.push(band(name + ' p99', values('latency-p90', name), values('latency-p99', name), colour(i), 0.07));
+        bands.push(band(name + ' mean p50', values('latency-p50', name), values('latency-p90', name), colour(i), 0.14));
+        bands.push(band(name + ' highest p99', values('latency-p90', name), values('latency-p99', name), colour(i), 0.07));
       });
       return options(duration, {type: 'log', logBase: 10}, series.concat(bands), true);
     },
@@ -394,11 +394,10 @@
           : '(dashed: mean of the period' + (clips ? '; peaks up to ' + Math.round(100 * range.max) + ' % are clipped)' : ')');
         return clips ? limit : range.max > 0.8 ? 1 : range.max > 0.03 ? null : 0.03;
       };
-      var levels = ground();
-      levels.markLine = {symbol: 'none', silent: true, precision: 6, label: {show: false},
-        data: data.levels.map(function (l) {
-          return [{coord: [l[0], l[2]], lineStyle: {color: colour(workloads.indexOf(l[3])), type: 'dashed'}}, {coord: [Math.min(end, l[1]), l[2]]}];
-        })};
+      var levels = data.levels.map(function (l) { // A zoom clips a series, but it removes a mark line that leaves the view.
+        return line('', [[l[0], l[2]], [Math.min(end, l[1]), l[2]]],
+          {color: colour(workloads.indexOf(l[3])), lineStyle: {width: 1, type: 'dashed'}, silent: true, tooltip: {show: false}});
+      });
       return options(share, {type: 'value', min: 0, max: top}, workloads.map(function (name, i) {
         return line(name, abortRate(name), {color: colour(i)});
       }).concat(levels), false);

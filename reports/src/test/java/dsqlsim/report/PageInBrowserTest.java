@@ -78,7 +78,7 @@ class PageInBrowserTest {
         new Actions(browser.driver).moveToElement(chart, 40, 0).perform();
         browser.until("/committed/.test($('throughput').innerText) && /p99/.test($('latency').innerText)");
         assertThat(chart.getText()).contains("committed").contains("/s");
-        assertThat(browser.driver.findElement(By.id("latency")).getText()).contains("p99");
+        assertThat(browser.driver.findElement(By.id("latency")).getText()).contains("highest p99");
     }
 
     @Test
@@ -97,6 +97,16 @@ class PageInBrowserTest {
         List<?> ticks = (List<?>) browser.run("return [...document.querySelectorAll('#throughput text')]"
                 + ".map(each => each.textContent).filter(each => each.startsWith('43 h'))");
         assertThat(ticks).hasSizeGreaterThan(2).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void theMeanAbortRateStaysInAZoomWithinItsPeriod() throws IOException {
+        browser.open(PAGE.replaceFirst("\"levels\":\\[.*?],\"events\"", "\"levels\":[[0,50,0.01,\"\"]],\"events\""), 1280);
+        browser.run("echarts.getInstanceByDom(document.getElementById('latency'))"
+                + ".dispatchAction({type: 'dataZoom', dataZoomIndex: 0, startValue: 2, endValue: 4})");
+        browser.until("/2.5 s/.test($('abort-rate').textContent)");
+        assertThat(browser.driver.findElements(By.cssSelector("#abort-rate path[stroke-dasharray='4,2']")))
+                .hasSize(1);
     }
 
     @Test

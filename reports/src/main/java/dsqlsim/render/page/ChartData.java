@@ -66,7 +66,7 @@ public final class ChartData {
     /** A share needs more attempts for each point than a rate. */
     static final int SHARE_COLUMNS = 60;
 
-    static final String LATENCY = " latency: p50 solid, p99 dashed (log scale)";
+    static final String LATENCY = " latency: mean p50 solid, highest p99 dashed (log scale)";
 
     private ChartData() {}
 

@@ -288,7 +288,7 @@ public final class HtmlReport {
             table.share(
                             availabilityTitle().toLowerCase(Locale.ROOT) + ", " + workload,
                             coarse.values(Availability.series(result.timeline()), workload)::get)
-                    .duration("p99, " + workload, coarse.values(Series.LATENCY_P99, workload)::get);
+                    .duration("highest p99, " + workload, coarse.values(Series.LATENCY_P99, workload)::get);
         }
         return table.table("Timeline");
     }

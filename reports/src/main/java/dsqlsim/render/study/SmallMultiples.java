@@ -100,7 +100,7 @@ public final class SmallMultiples {
         svg.path("committed", path(run, 0, throughput, run.sum(Series.COMMITTED)));
         Scale share = Scale.linear(1);
         frame(svg, result, 1, Availability.title(result.timeline()), share, "share");
-        frame(svg, result, 2, "Latency: p50 solid, p99 dashed", latency, "s");
+        frame(svg, result, 2, "Latency: mean p50 solid, highest p99 dashed", latency, "s");
         int index = 0;
         for (String workload : run.workloads()) {
             String colour = "w" + index++ % COLOURS;
