@@ -253,6 +253,12 @@ public final class Settings {
         return setting(id).overridden() || inherits(id);
     }
 
+    /** Returns true if a value is the ledger's default for the preset {@code aws} in one region. It does not count as a read. */
+    public boolean hasLedgerDefault(String id) {
+        Setting setting = settings.get(id);
+        return setting.text().equals(setting.assumption().standard(Preset.AWS, false));
+    }
+
     /** Returns true if a value is the user's fact: the scenario sets it, and does not mark it as assumed. */
     public boolean stated(String id) {
         return overridden(id) && !guesses.contains(inherits(id) ? INHERITED.get(id) : id);

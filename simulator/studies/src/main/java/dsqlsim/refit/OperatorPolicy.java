@@ -56,7 +56,7 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
     /** An allowance for a restore into another region. */
     private static final long RESTORE_NANOS = 3_600_000_000_000L;
 
-    private static final String COPY_TO = "backup.copy-to";
+    static final String COPY_TO = "backup.copy-to";
 
     /**
      * Returns the time that the operator needs after a mistake, or after an outage, if the scenario states it. Without
@@ -223,14 +223,14 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
     }
 
     /** Aurora recreates a writer without a reader only in its own zone, so an operator must add an instance elsewhere. */
-    private static boolean needsInstance(Scenario scenario, Architecture design) {
+    static boolean needsInstance(Scenario scenario, Architecture design) {
         return design.family() == Architecture.Family.AURORA
                 && scenario.settings().number("aurora.readers") == 0
                 && scenario.settings().text("aurora.recreation-zone").equals("same");
     }
 
     /** True for a managed database in one region whose backups are copied to another. */
-    private static boolean restoresCopies(Scenario scenario, Architecture design) {
+    static boolean restoresCopies(Scenario scenario, Architecture design) {
         return !design.span().several() && !design.selfOperated() && copiesBackups(scenario);
     }
 

@@ -8,6 +8,7 @@ import dsqlsim.ledger.RegionSet;
 import dsqlsim.scenario.Architectures;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.service.Order.ScheduledOrder;
 import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.Doubt;
 import dsqlsim.vocabulary.WarningKind;
@@ -108,7 +109,7 @@ public record Port(
     }
 
     /**
-     * Gives the ported system all faults of the original, and the places that they name. A run then reports a fault as untested if it
+     * Gives the ported system all faults and planned operations of the original, and the places that they name. A run then reports a fault as untested if it
      * hits nothing. The source stays the original, which reports name and replays port again.
      */
     private static Scenario inExperimentOf(Scenario original, PortedFile file) {
@@ -125,7 +126,9 @@ public record Port(
         boolean addsRegion = topology.places().fullRegions() > before.fullRegions();
         boolean losesPlace = !addsRegion && !topology.places().regionNames().containsAll(before.regionNames());
         boolean keepsRates = ported.risk().isEmpty() == original.risk().isEmpty();
-        return ported.toBuilder()
+        List<ScheduledOrder> operations = new ArrayList<>(ported.around().operations());
+        operations.addAll(file.untestedOperations);
+        return ported.answered(operations).toBuilder()
                 .topology(losesPlace ? topology.in(before) : topology)
                 .faults(faults)
                 .durationNanos(original.durationNanos())

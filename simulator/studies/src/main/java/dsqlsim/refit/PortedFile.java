@@ -2,13 +2,13 @@ package dsqlsim.refit;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
-import dsqlsim.fault.Fault;
 import dsqlsim.ledger.RegionSet;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.RdsInstance;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.UncheckedRegions;
 import dsqlsim.scenario.parse.ScenarioReader;
+import dsqlsim.service.Order.ScheduledOrder;
 import dsqlsim.text.Keywords;
 import dsqlsim.vocabulary.RdsDeployment;
 import dsqlsim.workload.WorkloadSpec;
@@ -36,6 +36,9 @@ final class PortedFile {
     /** The ids of the responses to faults that the architecture cannot follow. {@link OperatorPolicy} replaces them. */
     final List<String> replacedOrders;
 
+    /** The planned operations that the architecture cannot follow. */
+    final List<ScheduledOrder> untestedOperations;
+
     /** The scenario of the edited file. */
     final Scenario scenario;
 
@@ -57,11 +60,14 @@ final class PortedFile {
         moveSettings(
                 regions.stream().filter(each -> !removedRegions.contains(each)).toList());
         edits.addAll(new PortedClients(original, to, regions).write(file));
-        PortedOrders orders = new PortedOrders(original, to);
-        edits.addAll(orders.write(file));
-        replacedOrders = orders.replaced;
-        omissions.addAll(orders.omissions);
         removeMissingNames();
+        PortedOrders orders = new PortedOrders(original, file);
+        if (!orders.isEmpty()) {
+            edits.addAll(orders.write(read(withoutOptionalSections(file.copy()))));
+        }
+        replacedOrders = orders.replaced;
+        untestedOperations = orders.untested;
+        omissions.addAll(orders.omissions);
         if (!isValid(file)) {
             keepValidEntries();
         }
@@ -212,21 +218,29 @@ final class PortedFile {
     private void keepValidEntries() throws InvalidScenario {
         PortedOrders.writeNames(original, file);
         YamlMap whole = file.copy();
-        List<String> sections = Stream.concat(SYSTEM_SECTIONS.stream(), EXPERIMENT_SECTIONS.stream())
-                .filter(whole::has)
-                .toList();
-        sections.forEach(key -> file.put(key, isList(key) ? new YamlList() : null));
-        if (file.get("objectives") instanceof YamlMap objectives) {
-            objectives.remove("failures");
-        }
-        read(file);
-        sections.forEach(key -> putBack(key, whole));
+        read(withoutOptionalSections(file));
+        optionalSections(whole).forEach(key -> putBack(key, whole));
         YamlMap failures = whole.map("objectives").map("failures");
         for (String id : failures.keys()) {
             if (!tryEdit(copy -> copy.map("objectives").map("failures").put(id, failures.get(id)))) {
                 omissions.add("leaves out the objective of '" + id + "'");
             }
         }
+    }
+
+    private static List<String> optionalSections(YamlMap file) {
+        return Stream.concat(SYSTEM_SECTIONS.stream(), EXPERIMENT_SECTIONS.stream())
+                .filter(file::has)
+                .toList();
+    }
+
+    /** Empties the optional sections of a file, and returns it. */
+    private static YamlMap withoutOptionalSections(YamlMap file) {
+        optionalSections(file).forEach(key -> file.put(key, isList(key) ? new YamlList() : null));
+        if (file.get("objectives") instanceof YamlMap objectives) {
+            objectives.remove("failures");
+        }
+        return file;
     }
 
     private static boolean isList(String section) {
@@ -242,31 +256,33 @@ final class PortedFile {
             sentences.add("leaves out '" + section + "', which does not apply to it");
             return;
         }
-        int lost = 0;
-        for (YamlNode entry : whole.list(section).elements()) {
-            if (tryEdit(copy -> copy.list(section).add(entry))) {
-                continue;
-            }
-            if (section.equals("faults")) {
-                omissions.add(omission(original.faults().stream()
-                        .filter(each -> each.id().equals(((YamlMap) entry).text("id")))
-                        .findFirst()
-                        .orElseThrow()));
-            } else {
-                lost++;
-            }
-        }
-        if (lost > 0) {
-            sentences.add(
-                    "leaves out " + lost + " of the entries of '" + section + "', which name parts that it lacks");
+        List<YamlNode> lost = addValid(section, whole.list(section).elements());
+        if (section.equals("faults")) {
+            lost.forEach(each -> omissions.add(omission(((YamlMap) each).text("id"))));
+        } else if (!lost.isEmpty()) {
+            sentences.add("leaves out " + lost.size() + " of the entries of '" + section
+                    + "', which name parts that it lacks");
         }
         if (file.list(section).elements().isEmpty()) {
             file.remove(section);
         }
     }
 
-    static String omission(Fault fault) {
-        return "leaves out the fault '" + fault.id() + "', which does not apply to it";
+    /** Adds the entries with which the file stays valid, and returns the others. It bisects, because each try parses the whole file. */
+    private List<YamlNode> addValid(String section, List<YamlNode> entries) {
+        if (tryEdit(copy -> entries.forEach(copy.list(section)::add))) {
+            return List.of();
+        }
+        if (entries.size() <= 1) {
+            return entries;
+        }
+        List<YamlNode> invalid = new ArrayList<>(addValid(section, entries.subList(0, entries.size() / 2)));
+        invalid.addAll(addValid(section, entries.subList(entries.size() / 2, entries.size())));
+        return invalid;
+    }
+
+    static String omission(String faultId) {
+        return "leaves out the fault '" + faultId + "', which does not apply to it";
     }
 
     /** Makes an edit if the file stays valid. */

@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PortTest {
@@ -133,8 +134,62 @@ class PortTest {
         assertThat(ported.around().operations())
                 .extracting(each -> each.order().action())
                 .containsExactly("put-back");
-        assertThat(ported.settings().text("operator.decision-time")).isEqualTo("40s");
+        assertThat(ported.settings().text("compare.decision-time")).isEqualTo("40s");
+        assertThat(ported.settings().overridden("monitoring.reaction")).isFalse();
         assertThat(port.scenario().faults()).extracting(Fault::kind).containsExactly("region-outage");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            self-managed      | restore                      | 30
+            aurora-multi-az   | restore to eu-west-2         | 30
+            dsql-multi-region | take-out eu-west-1           | 210
+            """)
+    void anAlarmKeepsItsDelays(String architecture, String recovery, long reactionSeconds) {
+        Scenario original = Tiny.read(
+                AURORA,
+                "duration=1h",
+                "backup.copy-to=eu-west-2",
+                "monitoring=[{name: down, region: eu-west-2, watches: eu-west-1, reaction: 30s,"
+                        + " alarm: {period: 5m}, action: {failover: {to: eu-west-2}}}]",
+                "operations=[{id: reader, after: down, delay: 1m, add-instance: {to: eu-west-2}},"
+                        + " {after: reader, delay: 2m, take-out: eu-west-1}]");
+        Scenario ported = Tiny.read(Tiny.fit(original, architecture).text());
+
+        assertThat(ported.around().monitors()).singleElement().satisfies(each -> {
+            assertThat(each.order()).hasToString(recovery);
+            assertThat(each.alarm())
+                    .isEqualTo(original.around().monitors().getFirst().alarm());
+            assertThat(each.reaction().median()).isEqualTo(reactionSeconds * 1_000_000_000L);
+        });
+        assertThat(ported.around().operations())
+                .hasSize(architecture.startsWith("dsql") ? 0 : 1)
+                .allMatch(each -> each.after().equals("down") && each.delayNanos() == 180_000_000_000L);
+    }
+
+    @Test
+    void aPlannedOperationStaysInTheExperiment() {
+        Port port = Tiny.fit(Tiny.read(AURORA, "operations=[{at: 20s, switchover: {to: eu-west-2}}]"), "self-managed");
+
+        assertThat(Tiny.read(port.text()).around().operations()).isEmpty();
+        assertThat(port.omissions()).singleElement().asString().contains("switchover to eu-west-2");
+        assertThat(port.scenario().around().operations()).hasSize(1);
+    }
+
+    @Test
+    void aSelfManagedOperatorWaitsForTheAlarm() {
+        Scenario scenario = Tiny.read(
+                AURORA,
+                "topology.architecture=self-managed",
+                "duration=15m",
+                "workload.app.arrivals=1/s",
+                "operator.decision-time=30s",
+                "self-managed.standby=async",
+                "monitoring=[{region: eu-west-2, watches: eu-west-1, probe: connect, every: 5m,"
+                        + " alarm: {period: 5m, breaching: 3 of 3}, action: {restore: {}}}]",
+                "faults=[{at: 1m, zone-outage: eu-west-1a}]");
+
+        assertThat(MovedAlarmsTest.downtime(MovedAlarmsTest.run(scenario))).isGreaterThan(600);
     }
 
     @ParameterizedTest

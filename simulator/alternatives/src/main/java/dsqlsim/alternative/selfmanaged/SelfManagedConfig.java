@@ -75,7 +75,8 @@ final class SelfManagedConfig {
         boolean stated = settings.overridden("compare.decision-time")
                 && !settings.overridden("self-managed.detect")
                 && !settings.overridden("self-managed.decide");
-        detect = stated
+        // An alarm of the scenario replaces the default detection time.
+        detect = stated && settings.hasLedgerDefault("self-managed.detect")
                 ? new TimerSetting("self-managed.detect", Distribution.ZERO)
                 : settings.timer("self-managed.detect");
         decide = stated ? settings.timer("compare.decision-time") : settings.timer("self-managed.decide");

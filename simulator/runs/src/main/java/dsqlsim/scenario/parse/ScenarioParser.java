@@ -167,7 +167,7 @@ final class ScenarioParser {
                         expectations))
                 .preset(preset)
                 .settings(DistantTimers.fit(
-                        ClientPreset.withDnsCache(settings, load, topology, preset),
+                        ClientPreset.withDnsCache(AlarmedOperator.fit(settings, around), load, topology, preset),
                         size.forTimers(topology, faults, around.operations()),
                         network,
                         clocks))
