@@ -213,6 +213,15 @@ class ReviewReportTest {
     }
 
     @Test
+    void weakerIsolationIsAConditionInTheHeadline() {
+        today.keys = List.of(new StatedKey(null, "isolation", "serializable"));
+        costly.keys = today.keys;
+
+        assertSays(review(today, cheap), "if the application is correct with read committed in place of serializable");
+        assertThat(formats(review(today, costly))).noneMatch(each -> each.contains("in place of serializable"));
+    }
+
+    @Test
     void thePresentSystemWinsIfItPassesAndOtherwiseTheCheapestPass() {
         assertThat(review(costly, cheap).recommended()).isEqualTo("costly");
         assertThat(review(costly, cheap).verdict()).isEqualTo(Verdict.MET);

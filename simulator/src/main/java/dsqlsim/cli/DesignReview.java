@@ -69,7 +69,7 @@ final class DesignReview {
             }
             requests.add(request);
         }
-        List<Problem> differences = ComparableDesigns.differences(requests);
+        List<Problem> differences = ComparableDesigns.differences(requests, given.risk());
         if (!differences.isEmpty()) {
             throw new InvalidScenario(differences);
         }

@@ -162,7 +162,12 @@ final class ReviewAnswer {
                     + (with(Verdict.UNKNOWN).isEmpty() ? "meets" : "is shown to meet") + " the objectives";
         }
         return "Recommended: " + chosen.name() + ". " + reason
-                + newRetries(chosen).map(each -> ", if the application " + each).orElse("") + "."
+                + Stream.of(newRetries(chosen), IsolationLevel.condition(present.system(), chosen.system()))
+                        .flatMap(Optional::stream)
+                        .reduce((one, other) -> one + " and " + other)
+                        .map(each -> ", if the application " + each)
+                        .orElse("")
+                + "."
                 + (staysDown(chosen).isEmpty() ? "" : " It " + staysDown(chosen) + ", where no RTO judges it.");
     }
 

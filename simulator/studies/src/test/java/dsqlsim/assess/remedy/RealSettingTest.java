@@ -2,6 +2,7 @@ package dsqlsim.assess.remedy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.assess.ComparableDesigns;
 import dsqlsim.assess.PlantedFlaw;
 import dsqlsim.assess.advice.Assessments;
 import dsqlsim.assess.matrix.AssessmentRequest;
@@ -72,9 +73,17 @@ class RealSettingTest {
                 }
             }
             changes.forEach((text, change) -> SystemChange.changed(system, List.of(change))
-                    .filter(after -> !isReal(system, after) || !setsOneThing(system, after))
-                    .ifPresent(after -> unreal.add(system.architecture().name() + ": " + text
-                            + FileEdits.values(system, after).keySet())));
+                    .ifPresent(after -> {
+                        if (!isReal(system, after) || !setsOneThing(system, after)) {
+                            unreal.add(system.architecture().name() + ": " + text
+                                    + FileEdits.values(system, after).keySet());
+                        }
+                        List<AssessmentRequest> review = List.of(
+                                AssessmentRequest.of(system.scenario()), AssessmentRequest.of(after.scenario()));
+                        assertThat(ComparableDesigns.differences(review, true))
+                                .as("a review of a file and its remedy: %s", text)
+                                .isEmpty();
+                    }));
         }
         assertThat(unreal).isEmpty();
         assertThat(unused).isEmpty();
