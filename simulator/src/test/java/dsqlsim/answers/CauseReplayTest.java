@@ -13,6 +13,7 @@ import dsqlsim.kit.RunOutcome;
 import dsqlsim.parallel.Parallel;
 import dsqlsim.render.narrative.WorstOutage;
 import dsqlsim.render.summary.Summarizer;
+import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.ReplayedOutage;
 import dsqlsim.report.RunResult;
@@ -121,6 +122,62 @@ class CauseReplayTest {
     void noWrongCauseSurvives(String name) throws InvalidScenario {
         CauseOracle oracle = CauseOracle.of(StoredSystem.read(name).system()).orElseThrow();
         assertThat(oracle.grade(oracle.tested())).isIn(Grade.RIGHT, Grade.WITHHELD);
+    }
+
+    @Test
+    void hungClientsWaitForATimeoutAndNotForTheRepair() throws InvalidScenario {
+        CauseOracle oracle = CauseOracle.of("""
+                dsqlsim: 1
+                duration: 90s
+                topology: {architecture: dsql-single-region, regions: [eu-west-1]}
+                workload:
+                  - {name: app, clients: {count: 10, think: exponential(400ms)}, transactions: {reads: 1, writes: 1}, client: hikaricp}
+                faults: [{at: 15s, for: 50s, zone-outage: eu-west-1b}]
+                """).orElseThrow();
+
+        assertThat(oracle.tested()).satisfies(wait -> {
+            assertThat(wait.setting()).isEqualTo("workload.app.timeout");
+            assertThat(wait.replays().getLast().seconds()).isLessThan(15);
+        });
+    }
+
+    @Test
+    void clientsThatLeaveAHealthyRegionNeedALongerTimeout() throws InvalidScenario {
+        CauseOracle oracle = CauseOracle.of("""
+                dsqlsim: 1
+                duration: 40s
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
+                workload:
+                  - name: east
+                    arrivals: 15/s
+                    transactions: {writes: 1}
+                    client: [dsql-jdbc, hikaricp]
+                    timeout: 2s
+                    connections: {pool: 20}
+                    routing: {failover: [us-east-2]}
+                faults: [{at: 10s, region-outage: us-east-2}]
+                """).orElseThrow();
+
+        assertThat(oracle.tested().condition()).contains("switched from us-east-1 to the lost region us-east-2");
+        assertThat(oracle.tested().replays()).singleElement().satisfies(each -> {
+            assertThat(each.set().get("workload.east.timeout")).matches("[4-6]s");
+            assertThat(each.seconds()).isLessThan(5);
+        });
+    }
+
+    @Test
+    void keptConnectionsDecideWhileTheFormerPrimaryIsRebuilt() throws InvalidScenario {
+        LoggedRun run = new LoggedRun("""
+                dsqlsim: 1
+                duration: 380s
+                topology: {architecture: aurora-global, regions: [us-east-2, us-west-2]}
+                settings: {aurora-global.endpoint: regional, route53.interval: 10s}
+                workload: [{name: api, arrivals: 2/s, timeout: 4s, application: {standby: us-west-2}, transactions: {writes: 1}}]
+                faults: [{at: 20s, failover: {to: us-west-2, decision-time: 0s}}]
+                """);
+
+        RecoveryTime outage = WorstOutage.explained(run.result).orElseThrow().time();
+        assertThat(OutageCause.waitOf(outage).setting()).isEqualTo("application.keep-alive");
     }
 
     @Test

@@ -12,6 +12,7 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.text.Durations;
 import dsqlsim.vocabulary.RecoveryPhase;
+import dsqlsim.workload.FiredTimers;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.Quantity;
 import dsqlsim.yaml.YamlScalar;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Writes the overrides with which a replay changes a wait of an outage.
@@ -68,6 +70,13 @@ record ReplayOverrides(Scenario scenario, WorstOutage outage, boolean open, doub
         return wait.setting() != null && wait.setting().endsWith(FAILOVER);
     }
 
+    /** Returns true for a timeout that made clients leave a healthy region. A value that outlasts the stall shortens their outage. */
+    private static boolean isEarlyTimeout(DecidingWait wait) {
+        return wait.condition() != null
+                && wait.setting() != null
+                && wait.setting().endsWith("." + FiredTimers.TIMEOUT);
+    }
+
     boolean isAffected(WorkloadSpec workload) {
         RecoveryTime time = outage.time();
         return time.workload() == null
@@ -107,6 +116,12 @@ record ReplayOverrides(Scenario scenario, WorstOutage outage, boolean open, doub
             values.put(
                     wait.setting(),
                     slowdown(factor * Quantity.factor(wait.value()).getAsDouble()));
+        } else if (!longer && isEarlyTimeout(wait)) {
+            double clientsSeconds = Stream.concat(Stream.of(RecoveryPhase.CONNECT), RecoveryPhase.OF_CLIENTS.stream())
+                    .mapToDouble(each -> each.secondsIn(Outages.parts(outage.time())))
+                    .sum();
+            values.put(
+                    settable(wait.setting()), time(Math.ceil(Math.max(seconds - clientsSeconds, seconds / 2)) * 1e9));
         } else if (wait.setting() != null) {
             String value = InputLines.realValue(scenario, wait.setting(), wait.value());
             double longest = longestNanos(value);

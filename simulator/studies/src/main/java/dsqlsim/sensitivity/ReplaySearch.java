@@ -31,11 +31,13 @@ final class ReplaySearch {
 
     /** Returns the tested cause; empty if no replay can confirm or refute the inferred one. */
     Optional<DecidingWait> find() {
-        Optional<WaitChange> rerouting = suspects.missingFailover().flatMap(each -> replays.change(each, false));
-        if (rerouting.isPresent()) {
-            replays.replay(List.of(rerouting.get()));
-            if (moved(rerouting.get().waited(), false)) {
-                return Optional.of(tested(rerouting.get().waited()));
+        // A setting of the clients is of more use than the length of the fault.
+        Optional<WaitChange> ofClients =
+                suspects.missingFailover().or(suspects::missingTimeout).flatMap(each -> replays.change(each, false));
+        if (ofClients.isPresent()) {
+            replays.replay(List.of(ofClients.get()));
+            if (moved(ofClients.get().waited(), false)) {
+                return Optional.of(tested(ofClients.get().waited()));
             }
         }
         // An earlier repair shortens nearly any outage, so it proves nothing.

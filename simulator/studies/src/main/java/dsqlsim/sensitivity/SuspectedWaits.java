@@ -2,6 +2,7 @@ package dsqlsim.sensitivity;
 
 import dsqlsim.fault.FaultTraits;
 import dsqlsim.ledger.Ledger;
+import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OutageEvidence;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.Outages;
@@ -36,6 +37,25 @@ record SuspectedWaits(ReplayOverrides overrides, DecidingWait inferred) {
                         inferred.condition(),
                         "workload." + each.name() + ReplayOverrides.FAILOVER,
                         "[]"));
+    }
+
+    /** Returns the wait for a repair as one for the clients' timeout, if some of them hung while others were served. */
+    Optional<DecidingWait> missingTimeout() {
+        RecoveryTime time = overrides.outage().time();
+        boolean hung = time.downtime().hungClients() > 0 || RecoveryPhase.DEAD_CONNECTION.isIn(Outages.parts(time));
+        if (!RecoveryPhase.FAULT.is(inferred.phase()) || !time.downtime().partial() || !hung) {
+            return Optional.empty();
+        }
+        return overrides.scenario().workloads().stream()
+                .filter(each -> overrides.isAffected(each) && each.timeoutNanos() / 1e9 > overrides.seconds())
+                .findFirst()
+                .map(each -> new DecidingWait(
+                        RecoveryPhase.DEAD_CONNECTION.id(),
+                        null,
+                        "workload." + each.name() + "." + FiredTimers.TIMEOUT,
+                        each.timeoutNanos() == WorkloadSpec.NONE
+                                ? "never"
+                                : Durations.format((double) each.timeoutNanos())));
     }
 
     /** Returns the model parameters that the outage waited for long enough to move its RTO, the longest wait first. */

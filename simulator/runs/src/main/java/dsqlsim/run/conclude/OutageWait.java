@@ -224,7 +224,9 @@ final class OutageWait {
                 evidence.without(),
                 ended ? null : RecoveryPhase.longest(parts).id(),
                 ended ? Map.of() : parts,
-                named ? spanningWait(main, parts).orElseGet(() -> describe(main, timers)) : null,
+                named
+                        ? wrongSwitch(main).or(() -> spanningWait(main, parts)).orElseGet(() -> describe(main, timers))
+                        : null,
                 named ? evidence.spread() : List.of(),
                 named ? waits(parts, timers, next.isPresent() ? current : null) : null);
         return new RecoveryTime(
@@ -240,6 +242,32 @@ final class OutageWait {
                         time.workload(),
                         time.downtime())
                 .explainedBy(found);
+    }
+
+    /** Returns the timeout with which clients left their healthy region during a stall, if they then waited for the lost one. */
+    private Optional<DecidingWait> wrongSwitch(RecoveryPhase main) {
+        String home = workload.routing().home();
+        boolean ofClients =
+                main == RecoveryPhase.CONNECT || main == RecoveryPhase.REROUTE || main == RecoveryPhase.DEAD_CONNECTION;
+        if (!ofClients || open || eviction().isPresent()) {
+            return Optional.empty();
+        }
+        return run.clients()
+                .endpointSwitches(workload.name())
+                .firstBetween(time.from(), end(time))
+                .filter(move -> !move.region().equals(home)
+                        && workload.timeoutNanos() / 1e9 <= move.atSeconds() - time.from() + NEAR_SECONDS)
+                .filter(move -> events.stream()
+                        .anyMatch(each -> each.type().equals(EventTypes.EVICTION_DECIDED)
+                                && each.at() > move.atSeconds()
+                                && each.node() != null
+                                && each.node().endsWith("." + move.region())))
+                .map(move -> settings()
+                        .named(
+                                main,
+                                "clients of " + workload.name() + " switched from " + home + " to the lost region "
+                                        + move.region() + ", because their timeout is shorter than the stall",
+                                FiredTimers.TIMEOUT));
     }
 
     /**
@@ -487,7 +515,7 @@ final class OutageWait {
 
     /** Returns the end of the connections that keep users with an application, after its database and its traffic have left. */
     private Optional<Deadline> keptConnections(RecoveryPhase seen) {
-        boolean left = (seen == RecoveryPhase.DNS || seen == RecoveryPhase.REBUILD)
+        boolean left = (seen == RecoveryPhase.DNS || seen == RecoveryPhase.REBUILD || isBlocked(seen))
                 && saw(EventTypes.FAILOVER_DONE)
                 && !run.system().isDatabaseDown();
         return pending.stream()
