@@ -27,6 +27,7 @@ import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.words.Tone;
 import dsqlsim.words.Words;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,11 +100,19 @@ public final class AssessmentWords {
         if (!missed.isEmpty() && !unknown.isEmpty()) {
             problem += ", and cannot be verified in " + unknown.size() + " more";
         }
-        int assumed = assumedMisses(judged).size();
+        List<MatrixCell> doubted = assumedMisses(judged);
+        int assumed = doubted.size();
         if (assumed > 0) {
             problem += ", but another plausible value reverses "
-                    + (assumed < missed.size() ? assumed + " of the misses" : assumed == 1 ? "that miss" : "each miss");
+                    + (assumed < missed.size() ? assumed + " of the misses" : assumed == 1 ? "that miss" : "each miss")
+                    + " (assumed: " + doubted.getFirst().assumed().getFirst().split(" \\(", 2)[0] + ")";
         }
+        Optional<MatrixCell> worst = judged.stream()
+                .filter(each -> each.verdict() == Verdict.MISSED && each.effect() != null)
+                .max(Comparator.comparingDouble(each -> excess(result, each)));
+        problem += worst.map(each ->
+                        ". " + (missed.size() == 1 ? "The miss is " : "The worst miss is ") + miss(result, each))
+                .orElse("");
         RecommendedChanges remedy = recommendation(result);
         if (lacksOnlyApplication(new OptionSections(result).cells())) {
             return problem
@@ -117,14 +126,53 @@ public final class AssessmentWords {
         }
         String changes =
                 remedy.changes().size() == 1 ? "one change" : remedy.changes().size() + " changes";
-        String them = missed.isEmpty() ? "its objectives" : "them";
+        String fix = worst.flatMap(each -> fix(result, each, remedy))
+                .map(each -> (remedy.changes().size() == 1 ? " The fix: " : " The fix for that miss: ") + each + ".")
+                .orElse("");
         if (remedy.verdict() == Verdict.MET) {
-            return problem + ". It would meet " + them + " with " + changes + ".";
+            return problem + ". It would meet its objectives with " + changes + "." + fix;
         }
         return problem + ". With " + changes
                 + (result.stage() == AssessmentStage.END
                         ? ", its verdict would be unknown."
-                        : ", it met " + them + " in a first test.");
+                        : ", it met its objectives in a first test.")
+                + fix;
+    }
+
+    /** Returns the factor by which a cell exceeds its RTO or its RPO. A limit below one second counts as one second. */
+    private static double excess(AssessmentResult result, MatrixCell cell) {
+        Double loss = mostAtRisk(cell.effect());
+        if (cell.staysDown() || loss == null) {
+            return Double.POSITIVE_INFINITY;
+        }
+        Optional<StatedObjective> limits = stated(result, cell);
+        return Math.max(
+                limits.map(StatedObjective::rto)
+                        .map(rto -> worst(cell.effect()).seconds() / Math.max(1, rto))
+                        .orElse(0.0),
+                limits.map(StatedObjective::rpo)
+                        .map(rpo -> loss / Math.max(1, rpo))
+                        .orElse(0.0));
+    }
+
+    /** Returns the failure of a missed cell with its figures: {@code 'Zone lost' (downtime 64 s; objective: RTO 60 s)}. */
+    private static String miss(AssessmentResult result, MatrixCell cell) {
+        return "'" + FailureTitles.of(result, cell.failure()) + "' (downtime: " + downtime(cell.effect())
+                + atRisk(cell.effect(), false).map(each -> "; " + each).orElse("")
+                + objective(result.objectives(), cell)
+                        .map(each -> "; objective: " + each)
+                        .orElse("") + ")";
+    }
+
+    /** Returns the recommended change that removes a cell's miss; empty if no single one is shown to do so. */
+    private static Optional<String> fix(AssessmentResult result, MatrixCell cell, RecommendedChanges remedy) {
+        return remedy.changes().stream()
+                .filter(change -> remedy.changes().size() == 1
+                        || result.findingsOf(cell.architecture()).stream()
+                                .filter(each -> each.failures().contains(cell.failure()))
+                                .flatMap(each -> each.remedies().stream())
+                                .anyMatch(each -> each.fixes() && each.change().equals(change)))
+                .findFirst();
     }
 
     /** Returns the misses that a plausible value of an assumption reverses. */

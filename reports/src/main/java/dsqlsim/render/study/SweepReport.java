@@ -24,6 +24,7 @@ import dsqlsim.report.Replications.Interval;
 import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunAccount;
+import dsqlsim.report.RunAccount.SteadyState;
 import dsqlsim.report.RunStatus;
 import dsqlsim.report.SampledRuns;
 import dsqlsim.report.StateRank;
@@ -74,6 +75,9 @@ public final class SweepReport {
 
     /** A smaller change of a metric that nobody asked for is not worth the headline. */
     private static final double NOTABLE = 0.1;
+
+    /** The mean latency of one short period varies more by chance, so it needs this difference. */
+    private static final double NOTABLE_LATENCY = 0.25;
 
     /** The points or lines that a sentence names. */
     private static final int NAMED = 3;
@@ -223,7 +227,7 @@ public final class SweepReport {
         }
         String path = sweep.vary().keySet().iterator().next();
         List<Point> line = pictures.lines().values().iterator().next();
-        String results = verdicts(path, line) + (hasFaults ? downtimes() + " " : "");
+        String results = verdicts(path, line) + (hasFaults ? largerDifference() + downtimes() + " " : "");
         return (results + trend(path, line, results.isEmpty())).strip();
     }
 
@@ -249,9 +253,56 @@ public final class SweepReport {
             return Optional.empty();
         }
         List<Point> line = pictures.lines().values().iterator().next();
-        return quotable().stream()
+        List<String> changing = quotable().stream()
                 .filter(metric -> line.stream().anyMatch(each -> differs(line.get(0), each, metric)))
-                .findFirst();
+                .toList();
+        // Throughput and cost follow the load, so they come last although they can change most.
+        return changing.stream()
+                .filter(each -> asked.isEmpty() && !isExpected(changing.getFirst()))
+                .filter(each -> !List.of("throughput", "cost").contains(each))
+                .max(Comparator.comparingDouble(
+                        metric -> spread(line.stream().map(each -> each.series().mean(metric)))))
+                .or(() -> changing.stream().findFirst());
+    }
+
+    /** Returns the range of some values as a share of the largest; 0 if none is positive. */
+    private static double spread(Stream<Double> values) {
+        DoubleSummaryStatistics all =
+                values.filter(Double::isFinite).mapToDouble(each -> each).summaryStatistics();
+        return all.getMax() > 0 ? 1 - all.getMin() / all.getMax() : 0;
+    }
+
+    /** Returns a sentence on the commit latency that differs most between the points, if it differs more than their RTO. */
+    private String largerDifference() {
+        double least = Math.max(
+                NOTABLE_LATENCY,
+                spread(sweep.points().stream()
+                        .map(each -> each.summary().downtime())
+                        .filter(each -> each != null)
+                        .map(each -> each.is(Extent.ExtentKind.UNTIL_REPAIR) ? Double.MAX_VALUE : each.seconds())));
+        Map<String, Map<Point, Double>> latencies = new LinkedHashMap<>();
+        for (Point point : first(sweep.points())) {
+            RunAccount run = point.summary().worst();
+            for (SteadyState each : run == null ? List.<SteadyState>of() : run.states()) {
+                if (each.commitMean() != null) {
+                    latencies
+                            .computeIfAbsent(each.workload() + " (" + each.state() + ")", _ -> new LinkedHashMap<>())
+                            .put(point, each.commitMean());
+                }
+            }
+        }
+        return latencies.entrySet().stream()
+                .max(Comparator.comparingDouble(each -> spread(each.getValue().values().stream())))
+                .filter(each -> asked.isEmpty() && spread(each.getValue().values().stream()) > least)
+                .map(each -> {
+                    List<String> ends = each.getValue().entrySet().stream()
+                            .sorted(Map.Entry.comparingByValue())
+                            .map(end -> Figures.duration(end.getValue()) + " (at " + label(end.getKey()) + ")")
+                            .toList();
+                    return "Mean commit latency of " + each.getKey() + ": " + ends.getFirst() + " to " + ends.getLast()
+                            + ". ";
+                })
+                .orElse("");
     }
 
     /** Quotes two cells of a metric. If none changes, it does so only for a requested metric, or if the headline has no other sentence. */
