@@ -493,10 +493,13 @@ public final class DiffReport {
 
     /** Returns the label of a metric. It is its name, unless that does not say what is counted. */
     private static String title(JudgedChange change) {
-        return switch (change.name()) {
-            case "gave-up" -> "failed requests";
-            case "unknown" -> "commits with unknown outcome";
-            default -> change.name();
+        String name = change.name();
+        int open = name.endsWith(")") ? name.indexOf('(') : -1;
+        String clients = open < 0 ? "" : " of " + name.substring(open + 1, name.length() - 1);
+        return switch (open < 0 ? name : name.substring(0, open)) {
+            case "gave-up" -> "failed requests" + clients;
+            case "unknown" -> "commits with unknown outcome" + clients;
+            default -> name;
         };
     }
 
