@@ -101,7 +101,8 @@ class PageInBrowserTest {
 
     @Test
     void theMeanAbortRateStaysInAZoomWithinItsPeriod() throws IOException {
-        browser.open(PAGE.replaceFirst("\"levels\":\\[.*?],\"events\"", "\"levels\":[[0,50,0.01,\"\"]],\"events\""), 1280);
+        browser.open(
+                PAGE.replaceFirst("\"levels\":\\[.*?],\"events\"", "\"levels\":[[0,50,0.01,\"\"]],\"events\""), 1280);
         browser.run("echarts.getInstanceByDom(document.getElementById('latency'))"
                 + ".dispatchAction({type: 'dataZoom', dataZoomIndex: 0, startValue: 2, endValue: 4})");
         browser.until("/2.5 s/.test($('abort-rate').textContent)");

@@ -86,14 +86,17 @@ class PrintedCommandsTest {
             Path file = Files.writeString(folder.resolve("system.yaml"), text);
             String json = ShellCommand.run(List.of("run", file.toString(), "--json", "-"));
             fingerprints.add(ResultJson.read(json).run().fingerprint());
-            arguments.add(Files.writeString(folder.resolve(arguments.size() + ".json"), json).toString());
+            arguments.add(Files.writeString(folder.resolve(arguments.size() + ".json"), json)
+                    .toString());
         }
         arguments.addAll(List.of("--html", "-"));
         String inWebUi = LabEngine.diff(
                 ScenarioReader.read("system.yaml", texts.get(0), List.of()),
                 ScenarioReader.read("system.yaml", texts.get(1), List.of()),
                 _ -> {});
-        for (String page : List.of(ShellCommand.run(arguments), JSON.readTree(inWebUi).get("report").asString())) {
+        for (String page : List.of(
+                ShellCommand.run(arguments),
+                JSON.readTree(inWebUi).get("report").asString())) {
             List<String> repeated = new ArrayList<>();
             for (String command : commands(rendered(page), "")) {
                 repeated.add(run(command).run().fingerprint());

@@ -244,7 +244,9 @@ public final class EditSequences {
                 apply(control);
                 idle();
                 assertThat(text()).as("%s after %s", name, applied).isEqualTo(current.text());
-                assertThat(storedTexts()).as("the drafts of %s after %s", name, applied).containsAll(drafts());
+                assertThat(storedTexts())
+                        .as("the drafts of %s after %s", name, applied)
+                        .containsAll(drafts());
             }
         }
         click("run");
@@ -386,7 +388,11 @@ public final class EditSequences {
     }
 
     private void pressWithControl(Keys key) {
-        new Actions(driver).keyDown(Keys.CONTROL).sendKeys(key).keyUp(Keys.CONTROL).perform();
+        new Actions(driver)
+                .keyDown(Keys.CONTROL)
+                .sendKeys(key)
+                .keyUp(Keys.CONTROL)
+                .perform();
     }
 
     /** Cancels a job that starts beside a finished assessment. Every result must stay. */
@@ -566,7 +572,8 @@ public final class EditSequences {
         }
         startPage();
         driver.executeScript("window.confirm = () => true");
-        driver.findElement(By.cssSelector("#drafts li:has([href='" + draft + "']) button")).click();
+        driver.findElement(By.cssSelector("#drafts li:has([href='" + draft + "']) button"))
+                .click();
         closeSecondTab(first);
         browser.until("location.hash !== '" + draft + "'");
         currentStoredAt = counter++;

@@ -163,7 +163,9 @@ public final class RunDiff {
     }
 
     private static String yamlOf(RunResult result) {
-        return result.scenario().inputs() == null ? "" : result.scenario().inputs().yaml();
+        return result.scenario().inputs() == null
+                ? ""
+                : result.scenario().inputs().yaml();
     }
 
     /**
