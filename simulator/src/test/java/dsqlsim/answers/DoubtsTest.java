@@ -74,7 +74,7 @@ class DoubtsTest {
     void theVerdictOnARebuildIsNoBetterInAYoungCluster() throws IOException {
         String text = text("young-snapshot");
 
-        assertThat(verdict(text, "storage.snapshot-age=5m")).isEqualTo(Verdict.UNKNOWN);
+        assertThat(verdict(text, "storage.snapshot-age=5m")).isEqualTo(Verdict.MISSED);
         assertThat(verdict(text, "faults.0.at=300s", "duration=400s")).isEqualTo(Verdict.UNKNOWN);
         assertThat(verdict(text, "faults.0.at=300s", "duration=400s", "storage.snapshot-age=5m"))
                 .isEqualTo(Verdict.MISSED);

@@ -113,6 +113,10 @@ public final class Config {
     public final TimerSetting replacementTime;
     public final long replaceAfter;
     public final long snapshotAge;
+
+    /** True if the scenario states the snapshot's age. A rebuild then replays all of it, even early in a run. */
+    public final boolean statesSnapshotAge;
+
     public final TimerSetting splitRestoreTime;
     public final long splitSnapshotAge;
 
@@ -203,6 +207,7 @@ public final class Config {
         replaceAfter = settings.nanos("storage.replace-after");
         replacementTime = settings.timer("storage.replacement-time");
         snapshotAge = settings.nanos("storage.snapshot-age");
+        statesSnapshotAge = settings.stated("storage.snapshot-age");
         splitRestoreTime = settings.timer("storage.split-restore-time");
         splitSnapshotAge = settings.nanos("storage.split-snapshot-age");
         heartbeat = settings.nanos("membership.heartbeat");

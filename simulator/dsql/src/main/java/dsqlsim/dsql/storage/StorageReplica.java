@@ -429,7 +429,8 @@ public final class StorageReplica extends DsqlNode implements Subscriber, MapHol
 
     /** Returns the time to replay the journals since the snapshot. The two ages differ only if a scenario sets both. */
     long catchUpNanos(long since) {
-        return (long) (Math.min(hasServed ? config.snapshotAge : config.splitSnapshotAge, since) / config.catchUpRate);
+        long age = hasServed ? config.snapshotAge : config.splitSnapshotAge;
+        return (long) ((hasServed && config.statesSnapshotAge ? age : Math.min(age, since)) / config.catchUpRate);
     }
 
     private void load() {

@@ -4,8 +4,8 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Outage;
 import dsqlsim.fault.Partition;
-import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Ledger;
+import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.FaultWindow;
@@ -57,7 +57,7 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
         return doubts;
     }
 
-    /** The real snapshot can be older than the default. A rebuilt replica also replays only the journal of this run. */
+    /** The real snapshot can be older than the default. Unless its age is stated, a replica also replays only the journal of this run. */
     private List<Doubt> olderSnapshot(FaultResult fault, List<Double> rebuilt) {
         Optional<Double> awaited = rebuilt.stream()
                 .filter(at -> fault.rto().stream()
@@ -66,15 +66,14 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
                                 && at > each.from()
                                 && at <= each.from() + each.seconds()))
                 .findFirst();
-        if (awaited.isEmpty()) {
+        Settings settings = run.stated().settings().remembering();
+        if (awaited.isEmpty() || settings.stated(SNAPSHOT_AGE)) {
             return List.of();
         }
-        Settings settings = run.stated().settings().remembering();
-        boolean stated = settings.stated(SNAPSHOT_AGE);
         double age = settings.nanos(SNAPSHOT_AGE) / 1e9;
         Settings oldest = settings.with(
                 SNAPSHOT_AGE, Ledger.find(SNAPSHOT_AGE).orElseThrow().high());
-        double most = stated ? age : Math.max(age, oldest.nanos(SNAPSHOT_AGE) / 1e9);
+        double most = Math.max(age, oldest.nanos(SNAPSHOT_AGE) / 1e9);
         double began = fault.healed() != null && fault.healed() < awaited.get() ? fault.healed() : fault.at();
         double real = run.stated().topology().newCluster() ? Math.min(most, began) : most;
         double further = (real - Math.min(age, began)) / settings.number("journal.catch-up-rate");
@@ -85,9 +84,7 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
                         WarningKind.OMITTED_BEHAVIOUR,
                         "after '" + fault.id() + "', storage with an older snapshot needs up to "
                                 + Figures.duration(further) + " longer to catch up, which this run omits",
-                        stated
-                                ? "start the fault at " + Figures.duration(age) + " or later"
-                                : "choose a value for " + SNAPSHOT_AGE + ", which AWS does not publish")
+                        "choose a value for " + SNAPSHOT_AGE + ", which AWS does not publish")
                 .aboutFault(fault.id());
         return List.of(
                 doubt.about(LimitKind.DOWNTIME).within(further),
