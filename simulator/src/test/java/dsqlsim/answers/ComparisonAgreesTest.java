@@ -104,7 +104,8 @@ class ComparisonAgreesTest {
         assertThat(terminal.lines()).allMatch(each -> each.length() <= 100 || each.contains("dsqlsim run "));
         assertThat(terminal).containsOnlyOnce("  Result ").contains("--html");
         List<String> costs = comparison.worst().stream()
-                .map(each -> Figures.value(each.costMonth(), "USD"))
+                .flatMap(each -> Stream.of(comparison.costOf(each).least(), each.costMonth()))
+                .map(each -> Figures.value(each, "USD"))
                 .toList();
         for (String document : List.of(terminal, markdown, page)) {
             comparison.hardest().stream()
