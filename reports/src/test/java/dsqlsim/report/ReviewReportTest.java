@@ -444,8 +444,8 @@ class ReviewReportTest {
         today.database = 50.0;
         cheap.database = 30.0;
         costly.database = 0.0;
-        assertSays(review(today, cheap, costly), "database down 30 s", "database stayed up");
-        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("database down 50 s"));
+        assertSays(review(today, cheap, costly), "database: 30 s", "database: no downtime");
+        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("database: 50 s"));
     }
 
     @Test

@@ -130,7 +130,7 @@ class DesignReviewTest {
                 .containsSubsequence(
                         "Every design misses 'Zone lost' because of the assumed load balancer's detection (35 s to 65 s).",
                         "State the real value as application.health-check",
-                        "database down");
+                        "database: ");
     }
 
     @Test

@@ -197,6 +197,8 @@ final class PhasePictures {
                     .orElse("This downtime has no recorded phases");
             key.append(entry(
                     downtime(cell).is(ExtentKind.MEASURED) ? "part p" + COLOURS : "open", cause + lacks(column, cell)));
+        } else if (!downtime(cell).is(ExtentKind.MEASURED)) {
+            key.append(entry("open", "a run ended before its outage"));
         }
         AssessmentWords.databaseDowntime(cell)
                 .ifPresent(each -> key.append(entry("database", "database " + AssessmentWords.back(each))));

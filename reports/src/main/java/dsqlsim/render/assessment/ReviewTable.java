@@ -135,8 +135,8 @@ final class ReviewTable {
         Extent worst = AssessmentWords.worst(effect);
         AssessmentWords.databaseDowntime(cell)
                 .filter(each -> worst.is(ExtentKind.UNTIL_REPAIR) || each < DATABASE_SHARE * worst.seconds())
-                .ifPresent(each ->
-                        further.add(each == 0 ? "database stayed up" : "database down " + AssessmentWords.time(each)));
+                .map(each -> "database: " + (each == 0 ? "no downtime" : AssessmentWords.time(each)))
+                .ifPresent(further::add);
         further.addAll(MatrixLines.notes(cell, false));
         if (cell.verdict() == Verdict.MISSED) {
             // A FAIL ends after a few misses, so its share of passing runs cannot be compared with another design's.
