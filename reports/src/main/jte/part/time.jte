@@ -9,7 +9,7 @@
 @for(var chart : page.charts())@if(!chart.main())@template.part.chart(chart = chart)@endif@endfor
 </details>
 </div>
-<p class="hint">Resolution: ${page.bucket()}.<span class="live" hidden> Wide time ranges are averaged. To zoom, use the buttons, drag the handles below the latency chart, or hold Ctrl and scroll.</span></p>
+<p class="hint">Resolution: ${page.bucket()}. A longer range shows the mean of these intervals, but their highest p99, lag and clock bound.<span class="live" hidden> To zoom, use the buttons, drag the handles below the latency chart, or hold Ctrl and scroll.</span></p>
 <figure id="picture"><div class="scroll" tabindex="0" role="region" aria-label="Charts of the run over time">$unsafe{page.picture()}</div></figure>
 <details><summary>Timeline as a table</summary>
 @template.part.table(table = page.timeTable())
