@@ -35,11 +35,7 @@ record MeasuredCommand(Path jar, List<String> jvmOptions, List<String> arguments
      * @param peakMegabytes the highest resident memory, or NaN on a system other than Linux
      * @param firstTableSeconds wall time until the first row of a comparison table, or NaN if there was none
      */
-    record CommandCost(
-            double cpuSeconds,
-            double wallSeconds,
-            double peakMegabytes,
-            double firstTableSeconds) {}
+    record CommandCost(double cpuSeconds, double wallSeconds, double peakMegabytes, double firstTableSeconds) {}
 
     /** Runs the command in a directory. {@code prefix} precedes {@code java}, for example to pin it to a core. */
     CommandCost run(Path directory, List<String> prefix) throws IOException, InterruptedException {

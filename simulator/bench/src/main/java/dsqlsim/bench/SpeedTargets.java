@@ -132,7 +132,9 @@ public final class SpeedTargets implements Callable<Integer> {
         rows.put("passing", () -> assess(passing));
         rows.put("assess", () -> inOneGigabyte("assess shop"));
         rows.put("large", () -> assess(large));
-        rows.put("search", () -> againstBaseline("`explore --objectives`", "explore corrected-shop.yaml --objectives --runs 50"));
+        rows.put(
+                "search",
+                () -> againstBaseline("`explore --objectives`", "explore corrected-shop.yaml --objectives --runs 50"));
         rows.put("phold", this::phold);
         rows.put("estimate", this::estimates);
         rows.put("property", this::screenedTries);

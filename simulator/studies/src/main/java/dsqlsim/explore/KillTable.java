@@ -97,7 +97,8 @@ public final class KillTable {
             int lineEnd = text.indexOf('\n', end);
             end = lineEnd < 0 ? text.length() : lineEnd + 1;
         }
-        return new TablePage(text.substring(0, header.start()) + HEADER, text.substring(start, end), text.substring(end));
+        return new TablePage(
+                text.substring(0, header.start()) + HEADER, text.substring(start, end), text.substring(end));
     }
 
     private static Map<String, String> rows(String table) {

@@ -49,7 +49,8 @@ class KillTableTest {
     void aDeletedRowOfTheManualReturnsAndTheOtherTextStays(@TempDir Path folder) throws Exception {
         String row = "(?m)^\\| `ack-before-quorum` .*\n";
         String page = Files.readString(PAGE);
-        String storedPage = page.replaceFirst(row, "").replace("scenario |\n|---|", "scenario | version (model) |\n|---|---|");
+        String storedPage =
+                page.replaceFirst(row, "").replace("scenario |\n|---|", "scenario | version (model) |\n|---|---|");
         Path file = Files.writeString(folder.resolve("page.md"), storedPage);
         assertThat(OutputFormat.KILL_TABLE.matches(file)).isTrue();
 

@@ -230,7 +230,8 @@ class RealClientsTest {
         Files.writeString(work.resolve("schema.sql"), manual("sql"));
         Files.writeString(work.resolve("pay.js"), manual("js"));
         List<String> command = new ArrayList<>(ServeProcess.launcher());
-        command.addAll(List.of(manual("sh").strip().split("dsqlsim serve ", -1)[1].split(" ", -1)));
+        command.addAll(
+                List.of(manual("sh").strip().split("dsqlsim serve ", -1)[1].split(" ", -1)));
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(work.toFile()).redirectErrorStream(true);
         builder.environment().putAll(environment);
