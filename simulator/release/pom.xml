@@ -8,7 +8,7 @@
   <description>The portable archive, and the archive with a Java runtime for the platform of the build.</description>
   <properties><portable.archive>${project.build.directory}/dsqlsim-${project.version}.tar.gz</portable.archive></properties>
   <dependencies>
-    <dependency><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-simulator</artifactId></dependency>
+    <dependency><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-commands</artifactId></dependency>
     <dependency><groupId>io.dsqlsim</groupId><artifactId>dsqlsim-drill</artifactId><version>${project.version}</version></dependency>
     <!-- The command serve, with PostgreSQL for every platform. The build for macOS holds universal binaries. -->
     <dependency>
