@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** The artifact dsqlsim-simulator contains the modules and Jackson, so its POM must name each other library that they use. */
 class LibraryDependenciesTest {
-    private static final Pattern REQUIRED =
-            Pattern.compile("<dependency>\\s*<groupId>([^<]+)</groupId>\\s*<artifactId>([^<]+)</artifactId>(?s:(.*?))</dependency>");
+    private static final Pattern REQUIRED = Pattern.compile(
+            "<dependency>\\s*<groupId>([^<]+)</groupId>\\s*<artifactId>([^<]+)</artifactId>(?s:(.*?))</dependency>");
 
     @Test
     void usersGetEachLibraryExceptJackson() throws IOException {
@@ -23,7 +23,8 @@ class LibraryDependenciesTest {
         for (Path sources : MainSources.roots()) {
             used.addAll(libraries(sources.resolve("../../../pom.xml")));
         }
-        assertThat(used.removeIf(each -> each.startsWith("tools.jackson.core:"))).isTrue();
+        assertThat(used.removeIf(each -> each.startsWith("tools.jackson.core:")))
+                .isTrue();
 
         assertThat(libraries(Path.of("library/pom.xml"))).containsExactlyInAnyOrderElementsOf(used);
     }
@@ -32,7 +33,8 @@ class LibraryDependenciesTest {
         return REQUIRED.matcher(Files.readString(pom))
                 .results()
                 .filter(each -> !each.group(1).equals("io.dsqlsim"))
-                .filter(each -> !each.group(3).contains("<scope>test") && !each.group(3).contains("<optional>"))
+                .filter(each ->
+                        !each.group(3).contains("<scope>test") && !each.group(3).contains("<optional>"))
                 .map(each -> each.group(1) + ":" + each.group(2))
                 .toList();
     }
