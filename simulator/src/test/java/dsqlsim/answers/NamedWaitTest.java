@@ -11,6 +11,7 @@ import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
+import dsqlsim.vocabulary.RecoveryPhase;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -104,7 +105,8 @@ class NamedWaitTest implements AnswerProperty {
         String cause = OutageCause.of(result, outage).clause();
         String context = cell + " " + List.of(overrides) + ": " + cause + " after " + OutageParts.sum(outage);
         System.out.println(context);
-        assertThat(cause).as(context).doesNotContain("no recorded event", "the remaining components");
+        assertThat(OutageCause.of(result, outage).phase()).as(context).isNotEqualTo(RecoveryPhase.UNEXPLAINED);
+        assertThat(cause).as(context).doesNotContain("the remaining components");
         assertThat(OutageParts.sum(outage)).as(context).isNotEmpty();
 
         DecidingWait wait = outage.downtime().evidence().waitedFor();

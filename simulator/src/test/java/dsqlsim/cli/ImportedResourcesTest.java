@@ -134,7 +134,8 @@ class ImportedResourcesTest {
         assertThat(assumed.text()).contains("is assumed to mean Db@us-east-1");
         InfrastructureRun stated = aurora("", reader, "--value=Reader@us-east-1.cluster_identifier=Db@us-east-1");
         assertThat(stated.settings()).contains("aurora.readers: 1");
-        assertThat(stated.messages()).doesNotContain("assumed to mean");
+        assertThat(stated.scenario().caveats())
+                .hasSize(assumed.scenario().caveats().size() - 1);
         assertThat(InfrastructureRun.of("terraform", InfrastructureRun.fixture("terraform/dsql-for-each.json"))
                         .messages())
                 .contains("clusters is assumed to mean aws_dsql_cluster.");

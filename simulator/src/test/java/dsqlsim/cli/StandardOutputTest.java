@@ -45,7 +45,7 @@ class StandardOutputTest {
     void aReaderThatHasSeenEnoughIsNotToldOff() {
         assertThat(to(3, "Broken pipe", "list")).isZero();
         assertThat(to(3, "Broken pipe", "check", "nothing-of-the-kind.yaml")).isEqualTo(2);
-        assertThat(err.toString()).doesNotContain("standard output");
+        assertThat(err.toString().lines()).singleElement().asString().contains("nothing-of-the-kind.yaml");
     }
 
     @Test

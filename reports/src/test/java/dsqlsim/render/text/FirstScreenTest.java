@@ -2,6 +2,7 @@ package dsqlsim.render.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.render.narrative.DataLoss;
 import dsqlsim.render.page.ChartData;
 import dsqlsim.render.page.HtmlReport;
 import dsqlsim.render.page.RunReport;
@@ -125,8 +126,8 @@ class FirstScreenTest {
 
         assertThat(screen(result))
                 .startsWith("UNKNOWN ")
-                .contains("The RTO is unknown: " + reason + ".", "RTO (downtime) unknown 30 s UNKNOWN " + reason)
-                .doesNotContain("did not recover");
+                .contains("The RTO is unknown: " + reason + ".", "RTO (downtime) unknown 30 s UNKNOWN " + reason);
+        assertThat(Gist.of(result)).isEqualTo("The RTO is unknown: " + reason + ". No data was lost.");
     }
 
     @Test
@@ -161,9 +162,13 @@ class FirstScreenTest {
     void lostUnavailableAndOverwrittenCommitsAreKeptApart() {
         RecoveryPoint rpo = new RecoveryPoint(3, 42, 2.0, false, List.of(), 42, 837, 0.5, 0);
 
-        assertThat(screen(result(RunVerdict.MET, fault("region", null, rpo, null, outage("write", 0.0, null)))))
-                .contains("RPO (data loss) 2 s 3 commits lost, 42 commits unavailable, 837 writes overwritten")
-                .doesNotContain("No data was lost");
+        RunResult result = result(RunVerdict.MET, fault("region", null, rpo, null, outage("write", 0.0, null)));
+        assertThat(screen(result))
+                .contains("RPO (data loss) 2 s 3 commits lost, 42 commits unavailable, 837 writes overwritten");
+        assertThat(DataLoss.of(result, result.faults()).sentences())
+                .isEqualTo(
+                        "3 acknowledged commits were lost. 42 acknowledged commits are unavailable until the failed component recovers."
+                                + " 837 acknowledged writes were silently overwritten.");
     }
 
     @Test

@@ -177,7 +177,7 @@ class MaintenanceTest {
         String faults = "faults=[{at: 10s, for: 1ms, schema-change: {}}, {id: m, at: 40s, blue-green: {%s}}]";
         Ran broken = Ran.of(MULTI_AZ, "duration=60s", faults.replace("%s", ""));
         assertWarns(broken, "a schema change broke the replication");
-        assertThat(broken.result().warnings()).noneMatch(each -> each.contains("does not apply"));
+        assertThat(broken.result().warnings()).hasSize(1);
         Ran later = Ran.of(MULTI_AZ, "duration=60s", FAST_SWITCH, faults.replace("%s", "replicating-for: 20s"));
         assertThat(later.at("blue-green-done")).isPositive();
     }

@@ -2,6 +2,7 @@ package dsqlsim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.render.narrative.ServiceScope;
 import dsqlsim.render.page.RunReport;
 import dsqlsim.render.summary.Gist;
 import dsqlsim.render.text.TerminalReport;
@@ -200,6 +201,6 @@ class WorstEventFirstTest {
     void aStandbyBesideItsEndpointCrossesNoCut() throws InvalidScenario {
         RunResult result = run(STANDBY, "faults=[{at: 20s, partition: {isolate: [eu-west-1]}}]");
 
-        assertThat(Gist.of(result)).doesNotContain("can still cross");
+        assertThat(ServiceScope.crossesRegions(result)).isFalse();
     }
 }

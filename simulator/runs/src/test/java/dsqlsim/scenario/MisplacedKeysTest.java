@@ -1,5 +1,6 @@
 package dsqlsim.scenario;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsqlsim.scenario.parse.ScenarioReader;
@@ -25,7 +26,9 @@ class MisplacedKeysTest {
     void aRegionWithoutDsqlIsTheOnlyError() {
         assertThatThrownBy(() -> read("topology={regions: [us-west-1, us-west-2]}"))
                 .hasMessageContaining("Aurora DSQL is not available in us-west-1")
-                .hasMessageNotContaining("journal replicas");
+                .isInstanceOfSatisfying(
+                        InvalidScenario.class,
+                        error -> assertThat(error.problems()).hasSize(1));
     }
 
     private static void read(String override) throws InvalidScenario {

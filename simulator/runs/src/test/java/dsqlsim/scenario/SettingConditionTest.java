@@ -128,7 +128,7 @@ class SettingConditionTest {
         }
         RunResult changed = run(read(all));
 
-        assertThat(plain.warnings()).noneMatch(each -> each.contains("has no effect"));
+        assertThat(new UnusedSettings(system).ids()).isEmpty();
         assertThat(warned)
                 .allMatch(id ->
                         changed.warnings().stream().anyMatch(each -> each.startsWith(id + " has no effect (--set). ")));

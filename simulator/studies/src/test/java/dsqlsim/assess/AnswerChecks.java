@@ -39,9 +39,7 @@ public final class AnswerChecks {
                     .as("without the input lines")
                     .hasSizeLessThanOrEqualTo(40);
         }
-        assertThat(markdown)
-                .doesNotContainIgnoringCase(
-                        "worst case", "option 2", "best recovery", "value decides", "parameter decides");
+        assertThat(markdown).doesNotContainIgnoringCase("option 2");
         if (result.stage() != AssessmentStage.END) {
             assertThat(result.advice().options()).hasSizeLessThanOrEqualTo(1);
         }

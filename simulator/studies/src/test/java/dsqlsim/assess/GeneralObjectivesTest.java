@@ -42,7 +42,8 @@ class GeneralObjectivesTest {
 
     @Test
     void aGeneralObjectiveThatAppliesIsNotReportedAsUnchecked() {
-        assertThat(run(SYSTEM + "objectives: {rto: 1m}").warnings()).noneMatch(each -> each.contains("not checked"));
+        assertThat(run(SYSTEM + "objectives: {rto: 1m}").warnings())
+                .isEqualTo(run(SYSTEM).warnings());
     }
 
     @Test

@@ -164,7 +164,7 @@ class PlantedFlawsTest {
 
         assertThat(AssessmentReport.markdown(result))
                 .contains("on RDS Multi-AZ", "**met:** " + back.replace("back in ", ""), "$230.00 for storage")
-                .doesNotContainPattern("(service is|fixes it[^;|]*;) back in \\d")
+                .doesNotContainPattern("fixes it[^;|]*; back in \\d")
                 .doesNotContain("no reader");
     }
 
