@@ -140,7 +140,7 @@ public final class FailureRun {
         }
         CopyLimits limits = new CopyLimits(scenario, outcome.last().trial());
         Verdict verdict = outcome.verdict();
-        if (verdict == Verdict.MET && CopyDoubt.after(limits).stream().anyMatch(FidelityLadder::confirms)) {
+        if (verdict == Verdict.MET && !CopyDoubt.after(limits).isEmpty()) {
             return false;
         }
         Optional<Scenario> otherLimits = verdict == Verdict.MET

@@ -11,7 +11,6 @@ import dsqlsim.evidence.ShareTest.ShareVerdict;
 import dsqlsim.invariant.Invariant;
 import dsqlsim.parallel.Tasks;
 import dsqlsim.report.Verdict;
-import dsqlsim.run.estimate.CopyDoubt;
 import dsqlsim.run.scale.RunFidelity;
 import dsqlsim.run.scale.ScaleModel;
 import java.util.ArrayList;
@@ -77,28 +76,6 @@ public record FidelityLadder(LadderPurpose purpose, RunRequest first, double req
         boolean hasFormOfTest() {
             return request.fidelity() == step.form;
         }
-    }
-
-    /** Returns true if a doubt about a pass needs a run at full size. */
-    static boolean confirms(CopyDoubt doubt) {
-        return switch (doubt) {
-            case FULL_POOL,
-                    JOINED_OUTAGES,
-                    PACKET_LOSS,
-                    REFILL_RATE,
-                    NEW_CONNECTIONS,
-                    RARE_STALL,
-                    UNCOVERED_FAULT,
-                    RETRY_STORM,
-                    UNTRUSTED_FAULT,
-                    QUOTAS,
-                    QUEUE,
-                    NEAR_LIMIT -> true;
-            // A copy keeps the real rate of conflicts, and its long watch measures these failures. If a type that the
-            // copy
-            // thins fails, the watch itself asks for the real load.
-            case STRAY_FAILURES -> false;
-        };
     }
 
     /** Makes runs until the question is answered. {@link CaseRunner#test} describes the arguments. */
