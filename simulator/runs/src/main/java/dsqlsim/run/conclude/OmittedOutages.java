@@ -134,12 +134,29 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
                 : List.of();
     }
 
+    /** A fast health check can remove the zone before an outage shows, or while the database still fails over. */
     private boolean losesApplicationZone(FaultResult fault) {
-        return fault.rto().stream().anyMatch(each -> RecoveryPhase.TRAFFIC_SWITCH.isIn(each.parts()))
+        return (fault.rto().stream().anyMatch(each -> RecoveryPhase.TRAFFIC_SWITCH.isIn(each.parts()))
+                        || events.stream().anyMatch(each -> removesOwnZone(each, fault)))
                 && run.scenario().faults().stream()
                         .filter(each -> each.id().equals(fault.id()))
                         .anyMatch(each -> each.action().disruption() == Disruption.ZONE
                                 && (each.action() instanceof Outage || each.action() instanceof Partition));
+    }
+
+    /** Returns true if, during a fault, a load balancer in a workload's own region stopped using a zone. */
+    private boolean removesOwnZone(SystemEvent event, FaultResult fault) {
+        return event.type().equals(EventTypes.ZONE_REMOVED)
+                && event.at() >= fault.at()
+                && event.at() <= end(fault)
+                && run.stated().workloads().stream()
+                        .filter(WorkloadSpec::usesBalancerNodes)
+                        .anyMatch(each -> each.name().equals(event.subject())
+                                && event.detail().startsWith(each.region()));
+    }
+
+    private static double end(FaultResult fault) {
+        return Objects.requireNonNullElse(fault.healed(), Double.POSITIVE_INFINITY);
     }
 
     /** The users of one zone in three hold the address of the lost node. */
@@ -155,7 +172,7 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
     /** Returns the doubts about an outage of an unstated length, in which a share of some workloads' requests fails. */
     private static List<Doubt> ofOutage(
             UnstatedTime time, FaultResult fault, List<WorkloadSpec> workloads, double share) {
-        double lasted = Objects.requireNonNullElse(fault.healed(), Double.POSITIVE_INFINITY) - fault.at();
+        double lasted = end(fault) - fault.at();
         double further =
                 Math.min(time.longestSeconds(), lasted) - fault.downtime().seconds() - ROUNDING_SECONDS;
         if (further <= 0) {

@@ -54,6 +54,9 @@ class OmittedOutagesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             zone-outage: us-east-1c                      | 55s | seed=1                                                            | UNKNOWN
+            zone-outage: us-east-1a                      | 55s | application.health-check=1s                                       | UNKNOWN
+            zone-outage: us-east-1c                      | 30s | application.health-check=50ms                                     | UNKNOWN
+            zone-outage: us-east-2c                      | 30s | workload.app.application={standby: us-east-2}                     | MET
             zone-outage: us-east-1c                      | 5s  | seed=1                                                            | MISSED
             zone-outage: us-east-1c                      | 60s | seed=1                                                            | MET
             zone-outage: us-east-1c                      | 30s | routing.dns-ttl=20s                                               | UNKNOWN
