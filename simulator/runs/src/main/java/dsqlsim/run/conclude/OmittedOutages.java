@@ -33,6 +33,9 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
     /** A limit that equals the omitted outage is met, however the two figures are rounded. */
     private static final double ROUNDING_SECONDS = 1e-6;
 
+    /** The stored time of a repair is rounded, so a timer that the repair starts can differ from it by this much. */
+    private static final double SAME_TIME_SECONDS = 1e-3;
+
     List<Doubt> doubts(List<FaultResult> faults) {
         List<Doubt> doubts = new ArrayList<>();
         if (run.scenario().preset() == Preset.IDEAL) {
@@ -128,10 +131,14 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
                 .reduce(fault.at(), Math::max);
     }
 
+    /** A standby that has lost power or has crashed stays missing until it has restarted. */
     private List<Doubt> standbyStall(FaultResult fault) {
-        return UnstatedTime.STANDBY_STALL.isMissingFrom(run.stated())
-                ? ofOutage(UnstatedTime.STANDBY_STALL, fault, run.stated().workloads(), 1)
-                : List.of();
+        double back = run.system().timers().started().stream()
+                .filter(each -> each.setting().id().equals("aurora.restart-time")
+                        && Math.abs((each.dueNanos() - each.nanos()) / 1e9 - end(fault)) < SAME_TIME_SECONDS)
+                .mapToDouble(each -> each.dueNanos() / 1e9)
+                .reduce(end(fault), Math::max);
+        return ofOutage(UnstatedTime.STANDBY_STALL, fault, back, run.stated().workloads(), 1);
     }
 
     /** A fast health check can remove the zone before an outage shows, or while the database still fails over. */
@@ -164,24 +171,26 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
         List<WorkloadSpec> caching = run.stated().workloads().stream()
                 .filter(WorkloadSpec::usesBalancerNodes)
                 .toList();
-        return UnstatedTime.LOST_NODE.isMissingFrom(run.stated())
-                ? ofOutage(UnstatedTime.LOST_NODE, fault, caching, 1.0 / 3)
-                : List.of();
+        return ofOutage(UnstatedTime.LOST_NODE, fault, end(fault), caching, 1.0 / 3);
     }
 
     /** Returns the doubts about an outage of an unstated length, in which a share of some workloads' requests fails. */
-    private static List<Doubt> ofOutage(
-            UnstatedTime time, FaultResult fault, List<WorkloadSpec> workloads, double share) {
-        double lasted = end(fault) - fault.at();
+    private List<Doubt> ofOutage(
+            UnstatedTime time, FaultResult fault, double latestEnd, List<WorkloadSpec> workloads, double share) {
+        double lasted = latestEnd - fault.at();
         double further =
                 Math.min(time.longestSeconds(), lasted) - fault.downtime().seconds() - ROUNDING_SECONDS;
-        if (further <= 0) {
+        if (further <= 0 || !time.isMissingFrom(run.stated())) {
             return List.of();
         }
         String reason = "after '" + fault.id() + "', " + time.reason() + ", which this run omits";
         Doubt own = Doubt.of(WarningKind.OMITTED_BEHAVIOUR, reason, time.step()).aboutFault(fault.id());
+        // Stalled commits wait, whereas the requests to a lost node fail.
+        Doubt ofTimes = time == UnstatedTime.STANDBY_STALL
+                ? own.about(LimitKind.DOWNTIME, LimitKind.LATENCY)
+                : own.about(LimitKind.DOWNTIME);
         return List.of(
-                own.about(LimitKind.DOWNTIME).within(further),
+                ofTimes.within(further),
                 own.about(LimitKind.AVAILABILITY).within(share * perSecond(workloads) * further));
     }
 }

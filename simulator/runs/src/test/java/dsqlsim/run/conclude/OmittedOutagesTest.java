@@ -24,6 +24,9 @@ class OmittedOutagesTest {
             pause: {role: reader}             | 29s | seed=1                                 | UNKNOWN
             zone-outage: us-east-1b           | 30s | seed=1                                 | MET
             zone-outage: us-east-1b           | 30s | expect=[availability > 99%]            | UNKNOWN
+            zone-outage: us-east-1b           | 30s | expect=[latency.commit.p99 < 1s]       | UNKNOWN
+            for: 4s, zone-outage: us-east-1b  | 5s  | aurora.restart-time=3s                 | UNKNOWN
+            for: 4s, zone-outage: us-east-1b  | 8s  | aurora.restart-time=3s                 | MET
             zone-outage: us-east-1b           | 30s | expect=[lost == 0]                     | MET
             zone-outage: us-east-1b           | 10s | aurora.failover-detect=8s              | MET
             zone-outage: us-east-1b           | 10s | aurora.failover-detect=assumed 8s      | UNKNOWN
