@@ -210,6 +210,9 @@ class ReviewReportTest {
         assertThat(review(today, costly, cheap).recommended()).isNull();
         assertThat(review(today, costly).recommended()).isEqualTo("costly");
         assertSays(review(today, costly, cheap), "'costly' and 'cheap' pass", "costs overlap", "$399 to $1,400");
+
+        costly.instances = "2 instances";
+        assertSays(review(today, costly, cheap), "$399 to $1,400", "upper end: 2 instances");
     }
 
     @Test

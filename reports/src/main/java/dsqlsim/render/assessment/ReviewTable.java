@@ -217,7 +217,7 @@ final class ReviewTable {
         AssessedArchitecture system = column.system();
         List<String> further = new ArrayList<>();
         if (system.billedInstances() != null) {
-            further.add(system.billedInstances());
+            further.add((system.leastCost() == null ? "" : "upper end: ") + system.billedInstances());
         }
         if (system.cost() != null
                 && columns.stream()

@@ -1,5 +1,6 @@
 package dsqlsim.assess.advice;
 
+import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.advice.RemedyCombination.ChangeSet;
 import dsqlsim.assess.matrix.CellMeasurement.ObjectivePart;
 import dsqlsim.assess.matrix.FailureRow;
@@ -17,10 +18,10 @@ import dsqlsim.assess.remedy.SystemChange.ChangeEffort;
 import dsqlsim.assess.remedy.ThirdPeer;
 import dsqlsim.report.AssessmentAdvice.OptionMerit;
 import dsqlsim.report.CostRange;
-import dsqlsim.text.Figures;
 import dsqlsim.words.ArchitectureNames;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
@@ -377,7 +377,7 @@ public final class OptionSearch {
             best = affordable(best);
             Map<OptionMerit, List<OptionCandidate>> ranked = new LinkedHashMap<>();
             ranked.put(OptionMerit.LEAST_CHANGE, quickest(cheapest(least(best))));
-            if (isRankedByCost(best)) {
+            if (isRankedByCost(best.stream().map(this::price).toList())) {
                 ranked.put(OptionMerit.LOWEST_COST, quickest(least(cheapest(best))));
             }
             List<OptionCandidate> unbeaten = best.stream()
@@ -481,19 +481,38 @@ public final class OptionSearch {
     }
 
     /** Returns false if an unstated size decides which database is the cheapest. Options on one database share that size. */
-    private boolean isRankedByCost(List<OptionCandidate> some) {
-        Function<OptionCandidate, CostRange> range =
-                each -> CostRange.of(trials.normal(each.set.system()).leastCost(), each.cost);
-        return CostRange.contenders(some, range).stream()
-                        .map(each -> each.set.system().architecture().family())
+    static boolean isRankedByCost(List<OptionPrice> prices) {
+        return CostRange.contenders(prices, OptionPrice::range).stream()
+                        .map(OptionPrice::family)
                         .distinct()
                         .count()
                 <= 1;
     }
 
-    private static List<OptionCandidate> cheapest(List<OptionCandidate> some) {
+    /** The database of an option, and its monthly cost. */
+    record OptionPrice(Family family, CostRange range) {
+        /** Returns true if this option is clearly cheaper than another, at every size that the file leaves possible. */
+        boolean undercuts(OptionPrice other) {
+            double others = family == other.family ? other.range.most() : other.range.least();
+            return SideEffects.costsMore(range.most(), others);
+        }
+    }
+
+    private OptionPrice price(OptionCandidate option) {
+        SystemFile changed = option.set.system();
+        return new OptionPrice(
+                changed.architecture().family(),
+                CostRange.of(trials.normal(changed).leastCost(), option.cost));
+    }
+
+    /** Returns the options that no other one undercuts. Those with the lowest simulated cost come first. */
+    private List<OptionCandidate> cheapest(List<OptionCandidate> some) {
         double lowest = some.stream().mapToDouble(OptionCandidate::cost).min().orElseThrow();
-        return some.stream().filter(each -> costsAtMost(each, lowest)).toList();
+        List<OptionPrice> prices = some.stream().map(this::price).toList();
+        return some.stream()
+                .filter(each -> prices.stream().noneMatch(other -> other.undercuts(price(each))))
+                .sorted(Comparator.comparing(each -> !costsAtMost(each, lowest)))
+                .toList();
     }
 
     private static List<OptionCandidate> quickest(List<OptionCandidate> some) {
@@ -546,7 +565,8 @@ public final class OptionSearch {
                 .filter(each -> each.set.system().architecture().name().equals(architecture))
                 .findFirst();
         if (passing.isPresent()) {
-            return " did as well in a first test, at " + Figures.value(passing.get().cost, "USD") + " a month.";
+            return " did as well in a first test, at "
+                    + price(passing.get()).range.text() + " a month.";
         }
         return obstacles.getOrDefault(architecture, " cannot run this file.");
     }

@@ -126,7 +126,8 @@ public record SideEffects(
                     - Math.rint(trials.normal(original).cost());
             double assumed = trials.normal(changed).assumedCost()
                     - trials.normal(original).assumedCost();
-            cost = "The database costs " + Figures.value(more, "USD") + " a month more"
+            cost = "The database costs " + (trials.normal(changed).leastCost() == null ? "" : "up to ")
+                    + Figures.value(more, "USD") + " a month more"
                     + (2 * assumed > more ? ", mostly for backups" + CostEstimate.ASSUMED : "");
         }
         return new SideEffects(sentences, cost, broken);
