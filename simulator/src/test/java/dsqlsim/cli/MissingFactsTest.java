@@ -53,6 +53,9 @@ class MissingFactsTest {
             objectives.rto=15s                                                               | aurora.failover-detect: TIME      | aurora.failover-detect=8s
             objectives={}                                                                    | aurora.failover-detect: TIME      | objectives.rto=30s
             objectives.rto=45s;workload.app.application={standby: none};application.health-check=9s | application.lost-node-time: TIME | application.lost-node-time=5s
+            objectives={};expect=[rto < 9s];faults=[{at: 5s, zone-outage: us-east-1b}]       | aurora.failover-detect: TIME      | aurora.failover-detect=8s
+            expect=[cost < 1000]                                                             | engine.capacity: VCPUS            | engine.capacity=2
+            topology.architecture=dsql-single-region;objectives.rto=40s;faults=[{at: 5s, for: 2s, region-outage: us-east-1}] | storage.snapshot-age: TIME | storage.snapshot-age=5s
             imported.modelled=60%                                                            | imported.modelled                 | imported.modelled=90%
             imported.open=[{finding: one-zone, affects: zone, message: m}]                   | one-zone                          | imported.open=[]
             topology.architecture=aurora-multi-az;aurora.acu-range=0..8;workload.app.arrivals=1/h | Start that range at 0.5      | aurora.acu-range=0.5..8

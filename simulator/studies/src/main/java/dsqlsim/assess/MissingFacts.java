@@ -2,11 +2,17 @@ package dsqlsim.assess;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.matrix.AssessmentRequest;
+import dsqlsim.assess.matrix.CellMeasurement.NormalOperation;
 import dsqlsim.assess.matrix.CellScenario;
 import dsqlsim.assess.matrix.SystemFile;
 import dsqlsim.fault.Disruption;
+import dsqlsim.fault.Fault;
+import dsqlsim.fault.FaultTrait;
+import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Preset;
+import dsqlsim.ledger.Settings;
 import dsqlsim.report.AssessmentResult.TransactionType;
+import dsqlsim.report.CostRange;
 import dsqlsim.report.RunDoubt;
 import dsqlsim.run.Runs;
 import dsqlsim.run.conclude.KnownDoubts;
@@ -50,6 +56,7 @@ public record MissingFacts(Scenario scenario) {
     private static final int FAILURE_MARGIN = 4;
 
     private static final String SERVED = "measure.served-share";
+    private static final String SNAPSHOT_AGE = "storage.snapshot-age";
 
     private static final Map<Disruption, String> ROWS =
             Map.of(Disruption.INFRASTRUCTURE, "instance", Disruption.ZONE, "zone", Disruption.REGION, "region");
@@ -68,10 +75,11 @@ public record MissingFacts(Scenario scenario) {
                     .ifPresent(facts::add);
         }
         unstated(UnstatedTime.LOST_NODE, Disruption.ZONE).ifPresent(facts::add);
+        snapshotAge().ifPresent(facts::add);
         return facts.stream().distinct().toList();
     }
 
-    /** Returns all facts. For contended rows or a limit on DSQL's latency, it briefly simulates the system without a fault. */
+    /** Returns all facts. For contended rows, or a limit on the cost or on DSQL's latency, it briefly simulates the system without a fault. */
     public List<String> all() {
         List<String> facts = new ArrayList<>(withoutRun());
         if (hasRtoBelow(Double.POSITIVE_INFINITY, Disruption.REGION)
@@ -83,6 +91,7 @@ public record MissingFacts(Scenario scenario) {
         if (scenario.workloads().stream().noneMatch(each -> each.arrivals() instanceof ArrivalsSpec.Schedule)) {
             failingLoad().ifPresent(facts::add);
             facts.addAll(latencyMargins());
+            size().ifPresent(facts::add);
         }
         return facts;
     }
@@ -108,10 +117,76 @@ public record MissingFacts(Scenario scenario) {
         Stream<Long> ofTypes = scenario.objectives().stream()
                 .filter(each -> wanted.contains(each.disruption()))
                 .map(Objective::rtoNanos);
+        List<String> faults = scenario.faults().stream()
+                .filter(each -> wanted.contains(each.disruption()))
+                .map(Fault::id)
+                .toList();
         Stream<Long> ofRows = scenario.failureObjectives().stream()
-                .filter(each -> wanted.stream().map(ROWS::get).anyMatch(each.failure()::equals))
+                .filter(each -> faults.contains(each.failure())
+                        || wanted.stream().map(ROWS::get).anyMatch(each.failure()::equals))
                 .map(FailureObjective::rtoNanos);
-        return !hasLimits() || Stream.concat(ofTypes, ofRows).anyMatch(nanos -> nanos >= 0 && nanos / 1e9 < seconds);
+        boolean expected = !faults.isEmpty()
+                && scenario.expectations().stream()
+                        .filter(each -> LimitKind.ofMetric(each.metric()) == LimitKind.DOWNTIME)
+                        .anyMatch(each -> each.value() < seconds
+                                && !each.comparator().holds(Double.MAX_VALUE, each.value()));
+        return !hasLimits()
+                || expected
+                || Stream.concat(ofTypes, ofRows).anyMatch(nanos -> nanos >= 0 && nanos / 1e9 < seconds);
+    }
+
+    /** An outage waits for DSQL's storage if the only region returns. No standard failure does that. */
+    private Optional<String> snapshotAge() {
+        Settings settings = scenario.settings().remembering();
+        if (scenario.topology().design().family() != Family.DSQL
+                || scenario.topology().design().span().several()
+                || scenario.topology().newCluster()
+                || scenario.preset() == Preset.IDEAL
+                || settings.stated(SNAPSHOT_AGE)) {
+            return Optional.empty();
+        }
+        Settings oldest = settings.with(
+                SNAPSHOT_AGE, Ledger.find(SNAPSHOT_AGE).orElseThrow().high());
+        double rebuildNanos = settings.distribution("storage.replacement-time").median()
+                + oldest.nanos(SNAPSHOT_AGE) / settings.number("journal.catch-up-rate");
+        return scenario.faults().stream()
+                .filter(each -> FaultTrait.STOPS_NODES.holdsFor(each)
+                        && each.disruption() == Disruption.REGION
+                        && each.forNanos() != Fault.LASTS)
+                .map(each -> (each.forNanos() + rebuildNanos) / 1e9)
+                .filter(seconds -> hasRtoBelow(seconds, Disruption.REGION))
+                .max(Double::compare)
+                .map(seconds -> Doubt.text(
+                        "An RTO below " + Figures.duration(seconds)
+                                + " cannot pass where storage is rebuilt from a snapshot of an unpublished age",
+                        "choose that age, and add '" + SNAPSHOT_AGE + ": TIME' under 'settings'"));
+    }
+
+    private Optional<String> size() {
+        List<Expectation> limits = scenario.expectations().stream()
+                .filter(each -> each.metric().equals("cost"))
+                .toList();
+        if (limits.isEmpty()
+                || scenario.topology().design().family() == Family.DSQL
+                || scenario.settings().remembering().overridden("engine.capacity")) {
+            return Optional.empty();
+        }
+        return normalOperation()
+                .map(each -> CostRange.of(each.leastCost(), each.cost()))
+                .filter(range -> limits.stream()
+                        .anyMatch(each -> each.comparator().holds(range.least(), each.value())
+                                != each.comparator().holds(range.most(), each.value())))
+                .map(range -> Doubt.text(
+                        "The size of the instances decides a limit on the cost, which is about " + range.text(),
+                        "add 'engine.capacity: VCPUS' under 'settings'"));
+    }
+
+    /** Simulates the system without a fault; empty if that would take long. */
+    private Optional<NormalOperation> normalOperation() {
+        SystemFile system = SystemFile.of(AssessmentRequest.of(scenario));
+        return RunSize.steps(NormalScenario.of(system.model().apply(scenario, RunFidelity.SCALED))) > MOST_STEPS
+                ? Optional.empty()
+                : Optional.of(CellScenario.baseline(system).simulate().normal());
     }
 
     private Optional<String> unstated(UnstatedTime time, Disruption... types) {
@@ -129,16 +204,13 @@ public record MissingFacts(Scenario scenario) {
                 || RowContention.mostClaimsPerSecond(scenario) < CONTENDED_CLAIMS) {
             return Optional.empty();
         }
-        SystemFile system = SystemFile.of(AssessmentRequest.of(scenario));
-        if (RunSize.steps(NormalScenario.of(system.model().apply(scenario, RunFidelity.SCALED))) > MOST_STEPS) {
-            return Optional.empty();
-        }
         double usual = scenario.settings().remembering().number(SERVED);
         double required = scenario.objectives().stream()
                 .mapToDouble(each -> each.servedShare() < 0 ? usual : each.servedShare())
                 .max()
                 .orElse(usual);
-        return CellScenario.baseline(system).simulate().normal().types().stream()
+        return normalOperation().stream()
+                .flatMap(each -> each.types().stream())
                 .filter(each -> each.failed() != null && each.failed() > 1 - required)
                 .max(Comparator.comparing(TransactionType::failed))
                 .map(each -> Doubt.text(
