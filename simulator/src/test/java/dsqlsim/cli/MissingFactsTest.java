@@ -93,6 +93,15 @@ class MissingFactsTest {
     }
 
     @Test
+    void aFindingDoesNotRepeatTheReasonOfItsRow() throws IOException {
+        Answer answer = execute(TWO_OBSTACLES, "assess;--only=zone;--until=matrix;--set=objectives.zone.rto=2m");
+
+        assertThat(answer.out.replaceAll("\\s+", " "))
+                .startsWith("UNKNOWN")
+                .containsOnlyOnce("lower 'served' in the objective");
+    }
+
+    @Test
     @Tag("long")
     void theImportSampleHasAVerdictAfterOneCheckAndOneEdit() throws IOException {
         String sample = "../docs/import-sample/";

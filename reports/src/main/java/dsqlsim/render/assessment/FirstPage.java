@@ -139,7 +139,7 @@ final class FirstPage {
     private String evidence(AssessmentFinding finding) {
         String rows = "It affects " + FailureTitles.quoted(result, finding.failures());
         if (finding.mechanism() == null) {
-            return rows + ". " + FindingSections.explanation(result, finding);
+            return rows + "." + (repeatsItsRows(finding) ? "" : " " + FindingSections.explanation(result, finding));
         }
         FailureEffect effect = finding.effect();
         String part = AssessmentWords.workloadsDown(effect, false)
@@ -153,6 +153,16 @@ final class FirstPage {
                 : finding.mechanism().split("(In '[^']*', i|I)f you ", 2)[0];
         return (rows + part + some + "." + FindingSections.longestWait(finding) + " " + AssessmentWords.units(measured))
                 .strip();
+    }
+
+    /** Returns true if a finding has only the reasons for an UNKNOWN, and the table gives them for each of its rows. */
+    private boolean repeatsItsRows(AssessmentFinding finding) {
+        String reasons = finding.effect() == null ? null : finding.effect().unknown();
+        return finding.kind().equals("not-verified")
+                && reasons != null
+                && column.stream()
+                        .filter(each -> finding.failures().contains(each.failure()))
+                        .allMatch(each -> MatrixLines.notes(each, true).contains(AssessmentWords.units(reasons)));
     }
 
     /** Returns a sentence on a remedy that lacks only the key {@code application}, after a space; empty if the fix says the same. */
@@ -227,12 +237,6 @@ final class FirstPage {
 
     /** Returns a warning if a transaction type often fails without any fault. */
     private Optional<ReportText> normalFailures() {
-        boolean served = column.stream()
-                .anyMatch(each -> each.verdict() == Verdict.MET
-                        && AssessmentWords.stated(result, each)
-                                .map(StatedObjective::rto)
-                                .isPresent());
-        String consequence = served ? "" : " A load that misses 'served' there passes no RTO objective.";
         return system.transactions().stream()
                 .filter(each -> each.failed() != null && each.failed() > OFTEN)
                 .max(Comparator.comparing(TransactionType::failed))
@@ -240,7 +244,7 @@ final class FirstPage {
                         .then(
                                 Tone.PLAIN,
                                 Figures.share(each.failed()) + " of the '" + each.name()
-                                        + "' transactions fail even in normal operation." + consequence));
+                                        + "' transactions fail even in normal operation."));
     }
 
     /** Returns the assumptions that can change a verdict. */

@@ -131,7 +131,8 @@ public record FindingCause(String kind, String title) {
                     + "), but an application fails with its region. Where does yours run? State 'application' for each workload: its standby, or 'external' if it runs elsewhere.";
         }
         if (worst.awaitsImportCheck()) {
-            return worst.evidence().importDoubt().text();
+            return title + ". "
+                    + Words.capitalized(worst.evidence().importDoubt().step()) + ".";
         }
         sentences.add("Case: " + trial.target().label() + ".");
         if (worst.part() == ObjectivePart.DUPLICATES) {
