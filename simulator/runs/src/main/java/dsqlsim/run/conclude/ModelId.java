@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class ModelId {
     /** Digest of the reference runs. {@code ModelIdTest} rewrites this line when it runs with {@code -Ddsqlsim.update=true}. */
-    static final String REFERENCE_RUNS = "f9def1c9a238e90a";
+    static final String REFERENCE_RUNS = "e745ded1f33d317e";
 
     private static final String CURRENT = of(REFERENCE_RUNS, parameters());
 
