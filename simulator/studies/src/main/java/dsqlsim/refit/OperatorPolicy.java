@@ -16,6 +16,7 @@ import dsqlsim.ledger.Settings;
 import dsqlsim.run.drive.ScenarioTimers;
 import dsqlsim.scenario.RdsInstance;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.parse.AlarmedOperator;
 import dsqlsim.service.Clusters;
 import dsqlsim.service.Order;
 import dsqlsim.service.Order.ScheduledOrder;
@@ -164,7 +165,10 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
 
     /** Returns the system of a scenario without its faults. The operator stays as slow as in the responses to those faults. */
     public static Scenario withoutFaults(Scenario scenario) {
-        return withStatedTime(scenario).without(List.of()).toBuilder()
+        Scenario system = scenario.toBuilder()
+                .settings(AlarmedOperator.withoutTimedOrders(scenario))
+                .build();
+        return withStatedTime(system).without(List.of()).toBuilder()
                 .faults(List.of())
                 .failureObjectives(List.of())
                 .build();

@@ -188,7 +188,8 @@ final class PortedOrders {
         return step.cause != null
                 && step.after == null
                 && successors(step).isEmpty()
-                && (target.topology().design().selfOperated()
+                && ((target.topology().design().selfOperated()
+                                && !original.settings().overridden(OperatorPolicy.DECISION_TIME))
                         || delayNanos(step) <= OperatorPolicy.decisionNanos(original, false));
     }
 

@@ -176,6 +176,38 @@ class PortTest {
         assertThat(port.scenario().around().operations()).hasSize(1);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            self-managed    | operations=[{at: 11m, restore: {}}]
+            self-managed    | operations=[{id: out, at: 2m, take-out: eu-west-2}, {after: out, delay: 9m, restore: {}}]
+            self-managed    | faults=[{at: 1m, zone-outage: eu-west-1a}, {at: 630s, restore: {}}]
+            aurora-multi-az | operations=[{at: 11m, add-instance: {to: eu-west-1}}]
+            """)
+    void aSelfManagedOperatorWaitsForATimedOrder(String architecture, String order) {
+        Scenario written = Tiny.read(
+                AURORA,
+                "topology.architecture=" + architecture,
+                "duration=14m",
+                "workload.app.arrivals=0.2/s",
+                "workload.app.region=eu-west-2",
+                "workload.app.timeout=3s",
+                "operator.decision-time=30s",
+                "aurora.readers=0",
+                "self-managed.standby=async",
+                "self-managed.repoint=10s",
+                "faults=[{at: 1m, zone-outage: eu-west-1a}]",
+                order);
+        Scenario scenario = Tiny.read(Tiny.fit(written, "self-managed").text());
+
+        assertThat(MovedAlarmsTest.downtime(MovedAlarmsTest.run(scenario))).isBetween(600.0, 700.0);
+        assertThat(OperatorPolicy.withoutFaults(scenario)
+                        .settings()
+                        .distribution("self-managed.detect")
+                        .median())
+                .as("the detection time after other faults")
+                .isZero();
+    }
+
     @Test
     void aSelfManagedOperatorWaitsForTheAlarm() {
         Scenario scenario = Tiny.read(

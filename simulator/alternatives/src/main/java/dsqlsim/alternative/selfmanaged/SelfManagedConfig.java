@@ -75,7 +75,7 @@ final class SelfManagedConfig {
         boolean stated = settings.overridden("compare.decision-time")
                 && !settings.overridden("self-managed.detect")
                 && !settings.overridden("self-managed.decide");
-        // An alarm of the scenario replaces the default detection time.
+        // An alarm or a timed order of the scenario replaces the default detection time.
         detect = stated && settings.hasLedgerDefault("self-managed.detect")
                 ? new TimerSetting("self-managed.detect", Distribution.ZERO)
                 : settings.timer("self-managed.detect");

@@ -1,41 +1,92 @@
 package dsqlsim.scenario.parse;
 
+import dsqlsim.fault.Fault;
+import dsqlsim.fault.Operate;
+import dsqlsim.fault.ResponseRule;
+import dsqlsim.fault.ResponseRule.PossibleCause;
+import dsqlsim.fault.Restore;
 import dsqlsim.ledger.Settings;
+import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Surroundings;
 import dsqlsim.service.MonitorSpec;
 import dsqlsim.service.Order;
 import dsqlsim.text.Durations;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Keeps the operator of a self-managed database from acting before the file's alarm. A stated decision time counts from that alarm. It
- * would otherwise count from the failure, and the alarm would have no effect.
+ * Keeps the operator of a self-managed database from acting before the file's alarm or timed order. A stated decision time would otherwise
+ * count from the failure, and the file's own response would have no effect.
  */
-final class AlarmedOperator {
+public final class AlarmedOperator {
     private static final String DETECT = "self-managed.detect";
+    private static final String DECISION_TIME = "compare.decision-time";
+    private static final List<String> RECOVERIES = List.of(Restore.NAME, "failover");
 
     private AlarmedOperator() {}
 
-    /** Returns the settings, with the usual time from a failure to the first alarm's recovery step as the default detection time. */
-    static Settings fit(Settings settings, Surroundings around) {
-        if (!settings.overridden("compare.decision-time")
-                || settings.overridden(DETECT)
-                || settings.overridden("self-managed.decide")) {
+    /** Returns the settings, with the usual time from a failure to the file's first recovery step as the default detection time. */
+    static Settings fit(Settings settings, Surroundings around, List<Fault> faults) {
+        if (!usesDecisionTime(settings)) {
             return settings;
         }
-        return around.monitors().stream()
+        Stream<Long> alarms = around.monitors().stream()
                 .filter(each -> each.order() != null)
                 .flatMap(
-                        each -> recoveries(around, each.name(), each.order()).map(delay -> delay + reactionNanos(each)))
+                        each -> recoveries(around, each.name(), each.order()).map(delay -> delay + reactionNanos(each)));
+        Stream<Long> slowestOrder = orderDelays(around, faults)
+                .filter(nanos -> nanos > settings.nanos(DECISION_TIME))
+                .max(Long::compare)
+                .stream();
+        return Stream.concat(alarms, slowestOrder)
                 .min(Long::compare)
                 .map(nanos -> settings.withDefault(DETECT, Durations.format(Math.ceil(nanos / 1e9) * 1e9)))
                 .orElse(settings);
     }
 
+    /** Returns the settings of a scenario for other faults than its own, to which its timed orders do not respond. */
+    public static Settings withoutTimedOrders(Scenario scenario) {
+        Settings settings = scenario.settings();
+        return usesDecisionTime(settings) && !settings.hasLedgerDefault(DETECT)
+                ? fit(settings.withDefault(DETECT, "0ms"), scenario.around(), List.of())
+                : settings;
+    }
+
+    private static boolean usesDecisionTime(Settings settings) {
+        return settings.overridden(DECISION_TIME)
+                && !settings.overridden(DETECT)
+                && !settings.overridden("self-managed.decide");
+    }
+
+    /** Returns the delay of each timed recovery step after the outage to which it responds. */
+    private static Stream<Long> orderDelays(Surroundings around, List<Fault> faults) {
+        List<PossibleCause> causes = IntStream.range(0, faults.size())
+                .filter(i -> !ResponseRule.ACTIONS.contains(faults.get(i).kind()))
+                .mapToObj(i -> PossibleCause.of(i, faults.get(i)))
+                .toList();
+        Stream<Long> ofOperations = around.operations().stream()
+                .filter(each -> each.after() == null)
+                .flatMap(each -> recoveries(around, each.id(), each.order()).map(delay -> delay + each.atNanos()));
+        Stream<Long> ofFaults = faults.stream()
+                .filter(each -> RECOVERIES.contains(each.kind()))
+                .map(each -> each.atNanos()
+                        + switch (each.action()) {
+                            case Operate order -> order.decisionNanos();
+                            case Restore order -> order.decisionNanos();
+                            default -> 0L;
+                        });
+        return Stream.concat(ofOperations, ofFaults)
+                .flatMap(at -> new ResponseRule(Restore.NAME, at, true)
+                        .cause(causes, -1, _ -> false)
+                        .filter(PossibleCause::strikesComponents)
+                        .map(cause -> at - cause.atNanos())
+                        .stream());
+    }
+
     /** Returns the delays from an order to the recovery steps among it and its successors. */
     private static Stream<Long> recoveries(Surroundings around, String id, Order order) {
-        return List.of("restore", "failover").contains(order.action())
+        return RECOVERIES.contains(order.action())
                 ? Stream.of(0L)
                 : around.operations().stream()
                         .filter(each -> id != null && id.equals(each.after()))

@@ -167,7 +167,8 @@ final class ScenarioParser {
                         expectations))
                 .preset(preset)
                 .settings(DistantTimers.fit(
-                        ClientPreset.withDnsCache(AlarmedOperator.fit(settings, around), load, topology, preset),
+                        ClientPreset.withDnsCache(
+                                AlarmedOperator.fit(settings, around, faults), load, topology, preset),
                         size.forTimers(topology, faults, around.operations()),
                         network,
                         clocks))
