@@ -17,7 +17,6 @@ import dsqlsim.run.drive.ScenarioTimers;
 import dsqlsim.scenario.RdsInstance;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.AlarmedOperator;
-import dsqlsim.service.Clusters;
 import dsqlsim.service.Order;
 import dsqlsim.service.Order.ScheduledOrder;
 import dsqlsim.text.Durations;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -306,14 +306,25 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
         return order.atNanos() + ((Operate) order.action()).decisionNanos();
     }
 
-    /** True if an alarm or an operation can respond to a loss. One that only moves traffic recovers no database. */
-    private static boolean isAnswered(Scenario scenario, Fault loss) {
+    /** Returns true for an order that can replace a writer. */
+    private static boolean replacesWriter(Order order) {
+        return ResponseRule.ACTIONS.contains(order.action())
+                || List.of("promote-reader", "add-instance").contains(order.action());
+    }
+
+    /** Returns true for an order that is meant to move the writer out of the first region. */
+    private static boolean leavesHome(Scenario scenario, Order order) {
+        return replacesWriter(order)
+                && order.region() != null
+                && !order.region().equals(home(scenario));
+    }
+
+    /** Returns true if an alarm or an operation responds to a loss with an order that {@code recovers} accepts. */
+    private static boolean isAnswered(Scenario scenario, Fault loss, Predicate<Order> recovers) {
         return scenario.around().monitors().stream()
-                        .anyMatch(each -> each.order() != null && !each.order().movesTraffic())
+                        .anyMatch(each -> each.order() != null && recovers.test(each.order()))
                 || scenario.around().operations().stream()
-                        .filter(each -> !Clusters.ACTIONS.contains(each.order().action())
-                                && !each.order().resizes()
-                                && !each.order().movesTraffic())
+                        .filter(each -> recovers.test(each.order()))
                         .anyMatch(each -> each.after() != null
                                 || settles(
                                         scenario,
@@ -352,7 +363,7 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
                 .findFirst();
         return loss.isEmpty()
                         || to.isEmpty()
-                        || isAnswered(scenario, loss.get())
+                        || isAnswered(scenario, loss.get(), order -> leavesHome(scenario, order))
                         || orderFor(scenario, loss.get()).isPresent()
                 ? new OperatorPolicy(scenario, List.of())
                 : decided(
@@ -369,7 +380,7 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
         Optional<Fault> loss = loss(scenario, Target.zone(home, zone));
         if (loss.isEmpty()
                 || loss(scenario, Target.region(home)).isPresent()
-                || isAnswered(scenario, loss.get())
+                || isAnswered(scenario, loss.get(), OperatorPolicy::replacesWriter)
                 || orderFor(scenario, loss.get()).isPresent()) {
             return others;
         }
@@ -417,7 +428,7 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
         String home = home(scenario);
         String zone = scenario.topology().places().zoneNames(home).get(0);
         Optional<Fault> loss = loss(scenario, Target.zone(home, zone));
-        if (own || loss.isEmpty() || isAnswered(scenario, loss.get())) {
+        if (own || loss.isEmpty() || isAnswered(scenario, loss.get(), OperatorPolicy::replacesWriter)) {
             return new OperatorPolicy(scenario, List.of());
         }
         Optional<Fault> order = orderFor(scenario, loss.get());

@@ -3,6 +3,7 @@ package dsqlsim.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.fault.Fault;
+import dsqlsim.refit.OperatorPolicy;
 import dsqlsim.refit.Port;
 import dsqlsim.scenario.Architectures;
 import dsqlsim.scenario.Scenario;
@@ -206,6 +207,26 @@ class PortTest {
                         .median())
                 .as("the detection time after other faults")
                 .isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            promote-reader: {to: eu-west-1} | 1
+            failover: {to: eu-west-1}       | 1
+            add-instance: {to: eu-west-1}   | 1
+            take-out: eu-west-1             | 1
+            failover: {to: eu-west-2}       | 0
+            switchover: {to: eu-west-2}     | 0
+            """)
+    void onlyAnAlarmThatLeavesTheRegionReplacesTheSimulatedFailover(String action, int failovers) {
+        Scenario scenario = Tiny.read(
+                AURORA,
+                "monitoring=[{region: eu-west-2, watches: eu-west-1, action: {" + action + "}}]",
+                "faults=[{at: 10s, region-outage: eu-west-1}]");
+
+        assertThat(OperatorPolicy.respond(scenario, scenario.faults().getFirst()))
+                .hasSize(failovers)
+                .allSatisfy(each -> assertThat(each.order()).hasToString("failover to eu-west-2"));
     }
 
     @Test

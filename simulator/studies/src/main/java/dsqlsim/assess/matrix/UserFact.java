@@ -196,7 +196,11 @@ public record UserFact(
                 && !OperatorPolicy.isHalfStated(settings, stated.get())
                 && settings.overridden(id) == settings.stated(id);
         String name = DecidingFact.OPERATOR_TIME;
-        if (!mistake && trial.measured().evidence().alarmed() && !acting.isEmpty()) {
+        if (!mistake
+                && trial.measured().evidence().alarmed()
+                && !acting.isEmpty()
+                && OperatorPolicy.respond(system.scenario(), trial.target().fault())
+                        .isEmpty()) {
             return slowest(
                             trial,
                             name,

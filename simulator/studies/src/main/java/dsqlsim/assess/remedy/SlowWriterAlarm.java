@@ -20,8 +20,7 @@ final class SlowWriterAlarm implements Remedy {
     @Override
     public List<SystemChange> propose(Symptom symptom) {
         SystemFile system = symptom.system();
-        // All monitors share the probe's timeout. An alarm with an action also replaces the operator of a global
-        // database.
+        // All monitors share the probe's timeout.
         boolean applies = !symptom.losesData()
                 && symptom.trial().target().fault().action() instanceof Slow
                 && EverydayFailures.canFailOver(system)
