@@ -182,10 +182,12 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
                 .orElse(scenario);
     }
 
-    /** Returns the operator's steps after one fault of a system, in chronological order. */
+    /** Returns the operator's steps after one fault of a system, in chronological order. A runbook after an alarm can replace them. */
     public static List<ScheduledOrder> respond(Scenario system, Fault fault) {
-        Scenario alone = withoutFaults(system).facing(List.of(fault)).answered(List.of());
-        return in(alone, system.topology().design()).scenario.around().operations();
+        Scenario alone = withoutFaults(system).facing(List.of(fault)).answered(stepsAfterAlarms(system));
+        return in(alone, system.topology().design()).scenario.around().operations().stream()
+                .filter(each -> each.after() == null)
+                .toList();
     }
 
     /** Adds the operator's steps to a scenario. */

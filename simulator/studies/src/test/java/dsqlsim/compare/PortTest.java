@@ -230,6 +230,19 @@ class PortTest {
     }
 
     @Test
+    void aRunbookAfterAnAlarmReplacesTheSimulatedFailover() {
+        Scenario scenario = Tiny.read(
+                AURORA,
+                "duration=1h",
+                "monitoring=[{name: down, region: eu-west-2, watches: eu-west-1, action: {take-out: eu-west-1}}]",
+                "operations=[{after: down, delay: 20m, failover: {to: eu-west-2}}]",
+                "faults=[{at: 10s, region-outage: eu-west-1}]");
+
+        assertThat(OperatorPolicy.respond(scenario, scenario.faults().getFirst()))
+                .isEmpty();
+    }
+
+    @Test
     void aSelfManagedOperatorWaitsForTheAlarm() {
         Scenario scenario = Tiny.read(
                 AURORA,
