@@ -524,9 +524,15 @@ class ReviewReportTest {
 
     @Test
     void aSettingThatAnArchitectureLacksGetsADash() {
-        today.keys = List.of(new StatedKey(null, "aurora.driver", "proxy"), new StatedKey(null, "journal.quorum", "3"));
+        today.keys = List.of(
+                new StatedKey(null, "aurora.driver", "proxy"),
+                new StatedKey(null, "journal.quorum", "3"),
+                new StatedKey(null, "topology.shards", "2"));
         assertThat(AssessmentReport.markdown(review(today, cheap), List.of()))
-                .contains("| aurora.driver | proxy | not stated |", "| journal.quorum | 3 | - |");
+                .contains(
+                        "| aurora.driver | proxy | not stated |",
+                        "| journal.quorum | 3 | - |",
+                        "| topology.shards | 2 | - |");
     }
 
     @Test

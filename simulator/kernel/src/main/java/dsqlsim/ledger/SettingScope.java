@@ -14,10 +14,16 @@ public final class SettingScope {
                     .map(each -> Map.entry(each.text("settings"), each.text("on")))
                     .toList();
 
+    /** The keys outside {@code settings} that only DSQL has. */
+    private static final List<String> OF_DSQL = List.of("topology.shards", "topology.partitions", "topology.cluster");
+
     private SettingScope() {}
 
-    /** Returns true if a setting belongs only to other architectures. */
+    /** Returns true if a setting or a key of the topology belongs only to other architectures. */
     public static boolean isForeign(String id, String architecture) {
+        if (OF_DSQL.contains(id)) {
+            return !architecture.startsWith("dsql");
+        }
         return SCOPES.stream()
                 .anyMatch(each -> id.matches(each.getKey())
                         && !RdsDeployment.modelOf(architecture).matches(each.getValue()));
