@@ -19,15 +19,18 @@ public final class DatabaseName {
 
     /** Returns the name of RDS, or else the architecture's id. */
     public static String of(RunResult result) {
-        String architecture = result.run().architecture();
+        return rds(result).titleOr(result.run().architecture());
+    }
+
+    /** Returns the kind of RDS that a run simulated, or {@link RdsDeployment#NONE}. */
+    public static RdsDeployment rds(RunResult result) {
         return RdsDeployment.of(
-                        architecture,
-                        id -> result.assumptions().stream()
-                                .filter(each -> each.id().equals(id))
-                                .map(each -> each.value())
-                                .findFirst()
-                                .orElse(""))
-                .titleOr(architecture);
+                result.run().architecture(),
+                id -> result.assumptions().stream()
+                        .filter(each -> each.id().equals(id))
+                        .map(each -> each.value())
+                        .findFirst()
+                        .orElse(""));
     }
 
     public static String of(Comparison comparison, String architecture) {

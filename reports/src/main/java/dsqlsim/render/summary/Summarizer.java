@@ -341,7 +341,10 @@ public final class Summarizer {
 
     private String components() {
         StringBuilder text = new StringBuilder(ScalingReport.shards(result.scaling()));
+        // The name of an RDS deployment already says which instances it has.
+        boolean rds = DatabaseName.rds(result).isRds();
         result.assumptions().stream()
+                .filter(each -> !rds || each.overridden() || !each.id().equals("aurora.readers"))
                 .filter(each ->
                         COMPONENTS.contains(each.id()) || (each.id().equals("aurora.driver") && each.overridden()))
                 .forEach(each ->
