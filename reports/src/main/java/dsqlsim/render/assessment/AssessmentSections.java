@@ -86,10 +86,11 @@ public final class AssessmentSections {
                 first.picture(),
                 options.fix(ROOM),
                 page ? matrix : first.inputs(),
+                omitted(true),
                 first.assumed(ROOM),
                 AnnualDowntime.section(result.own())));
         folded.forEach(each -> sections.add(each.collapsed()));
-        return new ComposedReport(head(DatabaseName.inFull(result), true), sections);
+        return new ComposedReport(head(DatabaseName.inFull(result)), sections);
     }
 
     /** Returns true if an assessment is shown as a review of its architectures. */
@@ -118,7 +119,7 @@ public final class AssessmentSections {
         CellStates.normalAborts(result.column(result.own().name())).ifPresent(each -> end.add(0, new ReportText(each)));
         end.add(new CommandToRepeat(result.reproduce()));
         ComposedReport report = new ComposedReport(
-                head(DatabaseName.of(result.own()), room > 1),
+                head(DatabaseName.of(result.own())),
                 List.of(
                         first.changes(),
                         DrillSections.measured(result),
@@ -126,6 +127,7 @@ public final class AssessmentSections {
                         first.picture(),
                         options.fix(room),
                         MatrixSections.withFix(result, options.cells()),
+                        omitted(room > 1),
                         first.inputs(),
                         new Section("again", "", end)));
         boolean fits = lines(report) - lines(new ComposedReport(null, List.of(first.inputs()))) <= SUMMARY_LINES;
@@ -139,7 +141,16 @@ public final class AssessmentSections {
                 .count();
     }
 
-    private ReportHead head(String architecture, boolean namesOmitted) {
+    /** Names the omitted failures that the head only counts. It is empty without {@code fits}. */
+    private Section omitted(boolean fits) {
+        List<String> rows = AssessmentWords.omitted(result);
+        List<ReportBlock> blocks = fits && rows.size() > 1
+                ? List.of(new ReportText(Tone.SOFT, "Not assessed: " + FailureTitles.quoted(result, rows) + "."))
+                : List.of();
+        return new Section("omitted", "", blocks);
+    }
+
+    private ReportHead head(String architecture) {
         PassStatus status = PassStatus.of(result.own().verdict());
         return new ReportHead(
                 DrillSections.verdict(result).orElseGet(() -> AssessmentWords.verdict(result))
@@ -152,7 +163,7 @@ public final class AssessmentSections {
                                 : "Partial assessment of ")
                         + result.scenario().name() + " on " + architecture + " (simulated)",
                 "",
-                (AssessmentWords.missing(result, namesOmitted) + " " + DrillSections.contradictions(result)).strip());
+                (AssessmentWords.missing(result, false) + " " + DrillSections.contradictions(result)).strip());
     }
 
     private record FactOfSystem(String system, DecidingFact fact) {}
