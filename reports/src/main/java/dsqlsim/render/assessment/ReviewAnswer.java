@@ -51,12 +51,12 @@ final class ReviewAnswer {
         List<String> summary = new ArrayList<>();
         shared.ifPresent(each -> summary.add(each.step()));
         recommended.filter(each -> !each.equals(present)).ifPresent(each -> summary.add(price(each.system())));
-        Map<String, Integer> sizes = new LinkedHashMap<>();
-        columns.forEach(each -> sizes.put(each.quoted(), each.system().assumedProcessors()));
-        summary.add(BilledInstances.assumption(sizes));
         with(Verdict.MET).stream()
                 .filter(each -> !recommended.equals(Optional.of(each)))
                 .forEach(each -> summary.add(otherPass(each)));
+        Map<String, Integer> sizes = new LinkedHashMap<>();
+        columns.forEach(each -> sizes.put(each.quoted(), each.system().assumedProcessors()));
+        summary.add(BilledInstances.assumption(sizes));
         if (!with(Verdict.UNKNOWN).isEmpty()) {
             summary.add(names(with(Verdict.UNKNOWN)) + " could not be verified.");
         }
@@ -146,22 +146,20 @@ final class ReviewAnswer {
         Double cost = chosen.system().cost();
         String reason;
         if (chosen.equals(present)) {
-            reason = "The present system meets the objectives";
+            reason = "The present system meets";
         } else if (others.isEmpty()) {
-            reason = with(Verdict.MISSED).size() == columns.size() - 1
-                    ? "Only it meets the objectives"
-                    : "Only it is shown to meet the objectives";
+            reason = with(Verdict.MISSED).size() == columns.size() - 1 ? "Only it meets" : "Only it is shown to meet";
         } else if (cost == null
                 || others.stream()
                         .map(ReviewColumn::system)
                         .anyMatch(
                                 each -> each.cost() == null || each.costRange().least() < cost)) {
-            reason = "It meets the objectives";
+            reason = "It meets";
         } else {
-            reason = "It is the cheapest design that "
-                    + (with(Verdict.UNKNOWN).isEmpty() ? "meets" : "is shown to meet") + " the objectives";
+            reason = "It is the cheapest design that " + (with(Verdict.UNKNOWN).isEmpty() ? "meets" : "is shown to meet");
         }
         return "Recommended: " + chosen.name() + ". " + reason
+                + (untestedObjectives(chosen).isEmpty() ? " the objectives" : " the tested objectives")
                 + Stream.of(newRetries(chosen), IsolationLevel.condition(present.system(), chosen.system()))
                         .flatMap(Optional::stream)
                         .reduce((one, other) -> one + " and " + other)
