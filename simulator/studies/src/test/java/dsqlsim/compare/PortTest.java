@@ -180,7 +180,7 @@ class PortTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             self-managed    | operations=[{at: 11m, restore: {}}]
-            self-managed    | operations=[{id: out, at: 2m, take-out: eu-west-2}, {after: out, delay: 9m, restore: {}}]
+            self-managed    | operations=[{id: a, at: 2m, promote-reader: {to: eu-west-1}}, {after: a, delay: 9m, restore: {}}]
             self-managed    | faults=[{at: 1m, zone-outage: eu-west-1a}, {at: 630s, restore: {}}]
             aurora-multi-az | operations=[{at: 11m, add-instance: {to: eu-west-1}}]
             """)
@@ -198,7 +198,9 @@ class PortTest {
                 "self-managed.repoint=10s",
                 "faults=[{at: 1m, zone-outage: eu-west-1a}]",
                 order);
-        Scenario scenario = Tiny.read(Tiny.fit(written, "self-managed").text());
+        Scenario scenario = architecture.equals("self-managed")
+                ? written
+                : Tiny.read(Tiny.fit(written, "self-managed").text());
 
         assertThat(MovedAlarmsTest.downtime(MovedAlarmsTest.run(scenario))).isBetween(600.0, 700.0);
         assertThat(OperatorPolicy.withoutFaults(scenario)
