@@ -8,6 +8,7 @@ import dsqlsim.assess.matrix.SystemFile;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultTraits;
 import dsqlsim.ledger.Assumption;
+import dsqlsim.ledger.DataSize;
 import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.Settings.Setting;
 import dsqlsim.run.scale.LatencyMargin;
@@ -37,8 +38,6 @@ import java.util.TreeSet;
 public final class ComparableDesigns {
     /** Another schema or database can change the size of the same data, but hardly by more than this factor. */
     private static final double DATA_SIZE_FACTOR = 2;
-
-    private static final String DATA_SIZE = "backup.data-size";
 
     /** The prefixes of the settings that affect only traffic between regions. */
     private static final List<String> BETWEEN_REGIONS = List.of("network.region", "network.detour", "network.tail");
@@ -149,17 +148,21 @@ public final class ComparableDesigns {
                     "a hosted 'application'",
                     hosted == 0 ? "absent" : hosted < workloads.size() ? "in some workloads" : "in every workload");
         }
-        if (scenario.settings().stated(DATA_SIZE)) {
-            Settings own = scenario.settings();
-            Settings first = all.stream()
-                    .map(Scenario::settings)
-                    .filter(each -> each.stated(DATA_SIZE))
+        if (scenario.settings().stated(dataSize(scenario))) {
+            Scenario first = all.stream()
+                    .filter(each -> each.settings().stated(dataSize(each)))
                     .findFirst()
                     .orElseThrow();
-            double ratio = own.number(DATA_SIZE) / first.number(DATA_SIZE);
+            double ratio = scenario.settings().number(dataSize(scenario)) / first.settings().number(dataSize(first));
             boolean similar = ratio <= DATA_SIZE_FACTOR && ratio >= 1 / DATA_SIZE_FACTOR;
-            terms.put("the stated data size", (similar ? first : own).text(DATA_SIZE));
+            Scenario shown = similar ? first : scenario;
+            terms.put("the stated data size", shown.settings().text(dataSize(shown)));
         }
+    }
+
+    /** Returns the setting that decides the size of a design's data. */
+    private static String dataSize(Scenario scenario) {
+        return scenario.topology().design().selfOperated() ? DataSize.SELF_MANAGED : DataSize.SETTING;
     }
 
     /** Adds the settings, links and failure rates that can affect a design. */

@@ -49,6 +49,7 @@ class ComparableDesignsTest {
             workload.web.transactions={reads: 1}  | the share of transactions that write
             faults.peak.load.factor=x2            | the factor of the fault 'peak' is x2, but x3
             backup.data-size=1GB                  | the stated data size
+            topology.architecture=self-managed; self-managed.data-size=1GB | the stated data size is 1GB
             """)
     void refusesAnotherTest(String overrides, String message) throws InvalidScenario {
         assertThat(differences(overrides)).first().asString().contains(message);
