@@ -175,6 +175,26 @@ class ConfirmationTest {
                 .isEqualTo(lines.startsWith("lost") ? List.of(StatedLimit.expectation("lost < 1000000")) : List.of());
     }
 
+    /** About one seed in 40 has a commit that outlasts its timeout. Any other limit would tolerate that share. */
+    @Test
+    void oneDuplicateFailsTheConfirmation() {
+        RunOutcome outcome = Dsqlsim.yaml("""
+                dsqlsim: 1
+                duration: 30s
+                topology: {architecture: self-managed, regions: [us-west-2]}
+                settings: {self-managed.standby: sync, self-managed.sync-strict: off, self-managed.failover: automatic}
+                workload:
+                  - {name: pay, client: hikaricp, arrivals: 2/s, transactions: {inserts: 1}, timeout: 1s, retry: {attempts: 3, errors: all, unknown: retry}}
+                faults: [{at: 15s, for: 1015ms, pause: {role: standby}}]
+                objectives: {rto: 120s}
+                expect: [duplicates == 0]
+                """).run();
+
+        assertThat(Judge.of(outcome.result()).status()).isEqualTo(PassStatus.FAIL);
+        assertThat(outcome.result().confirmation().missed()).isOne();
+        assertThatThrownBy(outcome::meetsObjectives).hasMessageContaining("duplicates == 0");
+    }
+
     /** The first run meets both limits, and all requests together meet only the second. */
     @ParameterizedTest
     @CsvSource({"99.9%, MISSED", "98%, MET"})

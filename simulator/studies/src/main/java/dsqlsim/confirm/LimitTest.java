@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class LimitTest {
     private final StatedLimit limit;
     private final double required;
+    private final boolean toleratesNoMiss;
     private final int statedRuns;
     private final List<LimitReading> readings;
 
@@ -30,9 +31,10 @@ final class LimitTest {
 
     private ShareTest share;
 
-    LimitTest(List<LimitReading> stated, double required) {
+    LimitTest(List<LimitReading> stated, double required, boolean toleratesNoMiss) {
         this.limit = stated.getFirst().limit();
         this.required = required;
+        this.toleratesNoMiss = toleratesNoMiss;
         this.statedRuns = stated.size();
         this.readings = new ArrayList<>(stated);
         this.pool = stated.stream().allMatch(each -> each.steady() != null) ? new PooledTest(readings) : null;
@@ -56,19 +58,17 @@ final class LimitTest {
 
     private ShareTest shareTest() {
         return new ShareTest(
-                required,
-                readings.size(),
-                readings.stream().map(LimitTest::sample).toList());
+                required, readings.size(), readings.stream().map(this::sample).toList());
     }
 
     /** A run that does not judge the limit, such as one that a random fault spares, meets it. */
-    private static RunSample sample(LimitReading reading) {
+    private RunSample sample(LimitReading reading) {
         LimitFigure figure = reading.figure();
         return new RunSample(
                 Objects.requireNonNullElse(reading.verdict(), Verdict.MET),
                 figure == null || reading.verdict() == null ? 0 : ShareTest.used(figure.harm(), figure.allowed()),
                 CauseKind.OTHER,
-                false,
+                toleratesNoMiss && reading.verdict() == Verdict.MISSED,
                 true,
                 null);
     }

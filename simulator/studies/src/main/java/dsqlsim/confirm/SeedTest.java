@@ -1,5 +1,6 @@
 package dsqlsim.confirm;
 
+import dsqlsim.evidence.DuplicateBan;
 import dsqlsim.evidence.ShareTest;
 import dsqlsim.parallel.Tasks;
 import dsqlsim.report.Confirmation;
@@ -47,12 +48,13 @@ public final class SeedTest {
         this.required = Math.max(LEAST_SHARE, ShareTest.required(scenario.settings()));
         this.statedRuns = stated.size();
         stated.forEach(each -> runs.add(new FurtherRun(each, null)));
+        List<StatedLimit> bans = new DuplicateBan(scenario).limits();
         stated.getFirst().readings().stream()
                 .map(LimitReading::limit)
                 .filter(asked)
                 .distinct()
                 .forEach(limit -> tests.add(new LimitTest(
-                        stated.stream().map(run -> reading(run, limit)).toList(), required)));
+                        stated.stream().map(run -> reading(run, limit)).toList(), required, bans.contains(limit))));
     }
 
     /** Returns the events that the further runs of a command may use. */

@@ -4,9 +4,11 @@ import dsqlsim.evidence.ShareTest.RunSample;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
+import dsqlsim.report.StatedLimit;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
 import dsqlsim.scenario.Scenario;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,13 @@ public record DuplicateBan(Scenario scenario) {
     /** The cause of every miss of this line. */
     public static final String CAUSE =
             "Clients retry commits with an unknown outcome, so a transaction takes effect twice";
+
+    /** Returns the limits of the ban. One run that misses them decides. */
+    public List<StatedLimit> limits() {
+        return scenario.duplicateBans().stream()
+                .map(each -> StatedLimit.expectation(each.text()))
+                .toList();
+    }
 
     /** Returns true if a line of {@code expect} is part of the ban. */
     public boolean covers(String line) {
