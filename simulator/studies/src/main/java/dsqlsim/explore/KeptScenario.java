@@ -5,6 +5,7 @@ import dsqlsim.explore.check.CheckedRun;
 import dsqlsim.explore.generator.Draft;
 import dsqlsim.explore.shrink.FaultReductions;
 import dsqlsim.fault.Fault;
+import dsqlsim.fault.Restore;
 import dsqlsim.refit.FileFault;
 import dsqlsim.run.scale.JudgedFaults;
 import dsqlsim.scenario.InvalidScenario;
@@ -13,18 +14,23 @@ import dsqlsim.yaml.Document;
 import dsqlsim.yaml.YamlList;
 import dsqlsim.yaml.YamlMap;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Puts the faults and the seed of a kept file into today's system. The objective, the operator's steps and the duration are those that
  * the generator now gives such a failure, so nothing else of the file is read.
  */
 record KeptScenario(FailureGenerator generator) {
+    /** The kinds of fault that can replace each other as the procedure of maintenance. */
+    private static final List<String> MAINTENANCE = List.of("upgrade", "blue-green", "rolling-restart");
+
     /**
      * Returns the failure of a file's text.
      *
@@ -33,20 +39,47 @@ record KeptScenario(FailureGenerator generator) {
      */
     VariedFailure rebuild(String text) throws InvalidScenario {
         YamlMap file = Document.editable(text);
-        if (!(file.get("faults") instanceof YamlList list) || list.maps().isEmpty() || file.text("seed") == null) {
+        if (!(file.get("faults") instanceof YamlList list)
+                || list.maps().isEmpty()
+                || list.maps().size() < list.elements().size()
+                || file.text("seed") == null) {
             throw new IllegalArgumentException("expected the keys 'faults' and 'seed'");
         }
-        String id = list.maps().getFirst().text("id");
-        Optional<FailureCell> planned = generator.standard().stream()
-                .filter(each -> each.isPlanned() && each.kind().equals(id))
-                .findFirst();
-        VariedFailure failure = planned.isPresent()
-                ? VariedFailure.of(judged(planned.get()))
-                : withFaults(Draft.of(file.toString()).list("faults"));
+        List<Map<String, Object>> written = Draft.of(file.toString()).list("faults");
+        Optional<FailureCell> planned =
+                closest(named(written.getFirst().get("id")), written).filter(each -> isProcedure(each, written));
+        VariedFailure failure = planned.isPresent() ? VariedFailure.of(judged(planned.get())) : withFaults(written);
         // The file's 'repeat: 1' would prevent the confirmation of a pass.
         failure.draft().put("seed", file.text("seed")).remove("repeat");
         CheckedRun.read(failure.text());
         return failure;
+    }
+
+    /** Returns the cells that can have written an id. A standard failure and a fault of the scenario can share one. */
+    private Stream<FailureCell> named(@Nullable Object id) {
+        return generator.standard().stream()
+                .filter(each -> each.kind().equals(id) || each.fault().id().equals(id));
+    }
+
+    /** Returns true if a cell's procedure can replace some faults, because they contain no other failure. */
+    private static boolean isProcedure(FailureCell cell, List<Map<String, Object>> written) {
+        String kind = cell.fault().kind();
+        List<String> kinds = MAINTENANCE.contains(kind) ? MAINTENANCE : List.of(kind);
+        return cell.isPlanned()
+                && kinds.stream().anyMatch(written.getFirst()::containsKey)
+                && written.stream().skip(1).allMatch(each -> each.containsKey(Restore.NAME));
+    }
+
+    /** Returns the first cell whose faults have the most fields in common with the written ones. */
+    private static Optional<FailureCell> closest(Stream<FailureCell> cells, List<Map<String, Object>> written) {
+        List<?> fields = fields(written).toList();
+        return cells.max(Comparator.comparingLong(cell -> fields(Draft.of(cell.text()).list("faults"))
+                .filter(fields::contains)
+                .count()));
+    }
+
+    private static Stream<Map.Entry<String, Object>> fields(List<Map<String, Object>> faults) {
+        return faults.stream().flatMap(each -> each.entrySet().stream());
     }
 
     private static FailureCell judged(FailureCell cell) {
@@ -59,8 +92,8 @@ record KeptScenario(FailureGenerator generator) {
     private VariedFailure withFaults(List<Map<String, Object>> written) throws InvalidScenario {
         List<Fault> faults = parsed(written);
         Fault main = faults.getFirst();
-        Optional<FailureCell> same =
-                generator.cellsOf(main.id()).filter(each -> isLike(each, main)).findFirst();
+        Stream<FailureCell> candidates = Stream.concat(generator.cellsOf(main.id()), named(main.id()));
+        Optional<FailureCell> same = closest(candidates.filter(each -> isLike(each, main)), written);
         // The run of a generated fault that repeats is not extended, so its cell needs the real repetitions.
         boolean repeats = main.everyNanos() > 0
                 && same.filter(generator.standard()::contains).isEmpty();
