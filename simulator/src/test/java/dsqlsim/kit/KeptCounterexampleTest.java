@@ -222,6 +222,7 @@ class KeptCounterexampleTest {
             {seed: 1, faults: [{at: 15s, region-outage: eu-west-1}]} | no objective covers
             {seed: x, faults: [{at: 15s, zone-outage: eu-west-1a}]}  | x
             {seed: 1, faults: [7]}                                   | expected the keys
+            {seed: 1, faults: [{at: 9s, load: {factor: x2}}, 7]}     | expected the keys
             [                                                        | old.yaml
             """)
     void aFailureThatDoesNotFitFails(String file, String reason) throws IOException {
@@ -232,6 +233,13 @@ class KeptCounterexampleTest {
         assertThatThrownBy(() -> property(folder.resolve("mine.yaml"), "migration"))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContainingAll("old.yaml no longer fits the system", reason);
+    }
+
+    @Test
+    void aBrokenLinkToTheFolderFails() throws IOException {
+        Files.createSymbolicLink(folder.resolve("mine.counterexamples"), folder.resolve("moved"));
+        system(FIXED);
+        assertThatThrownBy(this::firstFailure).hasMessageContaining("there is no such file");
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,7 +36,8 @@ public record KeptFolder(Path path) {
 
     /** Returns the files in the order of their paths, without hidden files and Markdown notes. */
     public List<Path> files() {
-        if (!Files.exists(path)) {
+        // A broken link must not look like an empty folder.
+        if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
             return List.of();
         }
         try (Stream<Path> all = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
