@@ -114,13 +114,14 @@ public final class ComparableDesigns {
         double writes = 0;
         List<WorkloadSpec> workloads = scenario.workloads();
         for (WorkloadSpec workload : workloads) {
-            if (workload.arrivals() instanceof ArrivalsSpec.OpenLoop open) {
-                rate += open.ratePerSecond();
-            } else if (workload.arrivals() instanceof ArrivalsSpec.Closed closed) {
-                clients += closed.count();
-                thinkNanos += closed.count() * closed.think().mean();
-            } else if (workload.arrivals() instanceof ArrivalsSpec.Schedule schedule) {
-                scheduled += schedule.transactions().size();
+            switch (workload.arrivals()) {
+                case ArrivalsSpec.OpenLoop open -> rate += open.ratePerSecond();
+                case ArrivalsSpec.Closed closed -> {
+                    clients += closed.count();
+                    thinkNanos += closed.count() * closed.think().mean();
+                }
+                case ArrivalsSpec.Schedule schedule ->
+                    scheduled += schedule.transactions().size();
             }
             writes += workload.transactions().stream()
                     .filter(each -> each.writes() > 0)
