@@ -107,8 +107,8 @@ class MissingFactsTest {
         String sample = "../docs/import-sample/";
         String app = folder.resolve("app.yaml").toString();
         Path system = folder.resolve("imported.yaml");
-        main("import", "log", sample + "postgresql.csv.gz", "--schema", sample + "schema.sql", "--save", app);
-        main("import", "terraform", sample + "plan.json", "--into", app, "--save", system.toString());
+        command("import", "log", sample + "postgresql.csv.gz", "--schema", sample + "schema.sql", "--save", app);
+        command("import", "terraform", sample + "plan.json", "--into", app, "--save", system.toString());
 
         String facts =
                 String.join("\n", execute(Files.readString(system), "check").missing());
@@ -131,10 +131,10 @@ class MissingFactsTest {
     /** Executes a command on a scenario. Semicolons separate its words. */
     private Answer execute(String scenario, String command) throws IOException {
         Path file = Files.writeString(folder.resolve("system.yaml"), scenario);
-        return main((command + ";" + file).split(";", -1));
+        return command((command + ";" + file).split(";", -1));
     }
 
-    private static Answer main(String... arguments) {
+    private static Answer command(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int status =

@@ -7,6 +7,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.evidence.DuplicateBan;
+import dsqlsim.explore.KeptFolder;
 import dsqlsim.report.AssessmentStage;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -233,6 +234,14 @@ class KeptCounterexampleTest {
         assertThatThrownBy(() -> property(folder.resolve("mine.yaml"), "migration"))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContainingAll("old.yaml no longer fits the system", reason);
+    }
+
+    @Test
+    void aHiddenFolderHasNoCounterexample() throws IOException {
+        Path hidden = Files.createDirectories(folder.resolve(".kept/.history"));
+        Files.writeString(hidden.resolve("old.yaml"), "");
+        Path shown = Files.writeString(hidden.resolveSibling("new.yaml"), "");
+        assertThat(new KeptFolder(hidden.getParent()).files()).containsExactly(shown);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dsqlsim.explore;
 
+import com.google.common.collect.Streams;
 import dsqlsim.explore.generator.Draft;
 import dsqlsim.run.conclude.Reproduction;
 import dsqlsim.scenario.Scenario;
@@ -34,20 +35,24 @@ public record KeptFolder(Path path) {
         return name.replaceAll("\\W+", "-").replaceFirst("^-", "");
     }
 
-    /** Returns the files in the order of their paths, without hidden files and Markdown notes. */
+    /** Returns the files in the order of their paths, without hidden files, hidden folders and Markdown notes. */
     public List<Path> files() {
         // A broken link must not look like an empty folder.
         if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
             return List.of();
         }
         try (Stream<Path> all = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
-            return all.filter(each -> !Files.isDirectory(each)
-                            && !each.getFileName().toString().matches("\\..*|.*\\.md"))
+            return all.filter(each -> !Files.isDirectory(each) && !isIgnored(path.relativize(each)))
                     .sorted()
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static boolean isIgnored(Path file) {
+        return file.toString().endsWith(".md")
+                || Streams.stream(file).anyMatch(each -> each.toString().startsWith("."));
     }
 
     /** Returns the command that keeps a saved file, which has some text. Different failures get different names. */
