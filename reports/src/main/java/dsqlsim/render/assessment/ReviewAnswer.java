@@ -156,7 +156,8 @@ final class ReviewAnswer {
                                 each -> each.cost() == null || each.costRange().least() < cost)) {
             reason = "It meets";
         } else {
-            reason = "It is the cheapest design that " + (with(Verdict.UNKNOWN).isEmpty() ? "meets" : "is shown to meet");
+            reason = "It is the cheapest design that "
+                    + (with(Verdict.UNKNOWN).isEmpty() ? "meets" : "is shown to meet");
         }
         return "Recommended: " + chosen.name() + ". " + reason
                 + (untestedObjectives(chosen).isEmpty() ? " the objectives" : " the tested objectives")

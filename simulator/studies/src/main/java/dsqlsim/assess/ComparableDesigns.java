@@ -154,7 +154,8 @@ public final class ComparableDesigns {
                     .filter(each -> each.settings().stated(dataSize(each)))
                     .findFirst()
                     .orElseThrow();
-            double ratio = scenario.settings().number(dataSize(scenario)) / first.settings().number(dataSize(first));
+            double ratio = scenario.settings().number(dataSize(scenario))
+                    / first.settings().number(dataSize(first));
             boolean similar = ratio <= DATA_SIZE_FACTOR && ratio >= 1 / DATA_SIZE_FACTOR;
             Scenario shown = similar ? first : scenario;
             terms.put("the stated data size", shown.settings().text(dataSize(shown)));

@@ -128,8 +128,8 @@ public record MissingFacts(Scenario scenario) {
         boolean expected = !faults.isEmpty()
                 && scenario.expectations().stream()
                         .filter(each -> LimitKind.ofMetric(each.metric()) == LimitKind.DOWNTIME)
-                        .anyMatch(each -> each.value() < seconds
-                                && !each.comparator().holds(Double.MAX_VALUE, each.value()));
+                        .anyMatch(each ->
+                                each.value() < seconds && !each.comparator().holds(Double.MAX_VALUE, each.value()));
         return !hasLimits()
                 || expected
                 || Stream.concat(ofTypes, ofRows).anyMatch(nanos -> nanos >= 0 && nanos / 1e9 < seconds);

@@ -73,9 +73,10 @@ record KeptScenario(FailureGenerator generator) {
     /** Returns the first cell whose faults have the most fields in common with the written ones. */
     private static Optional<FailureCell> closest(Stream<FailureCell> cells, List<Map<String, Object>> written) {
         List<?> fields = fields(written).toList();
-        return cells.max(Comparator.comparingLong(cell -> fields(Draft.of(cell.text()).list("faults"))
-                .filter(fields::contains)
-                .count()));
+        return cells.max(
+                Comparator.comparingLong(cell -> fields(Draft.of(cell.text()).list("faults"))
+                        .filter(fields::contains)
+                        .count()));
     }
 
     private static Stream<Map.Entry<String, Object>> fields(List<Map<String, Object>> faults) {

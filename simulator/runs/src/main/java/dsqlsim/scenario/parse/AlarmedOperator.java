@@ -33,12 +33,13 @@ public final class AlarmedOperator {
         }
         Stream<Long> alarms = around.monitors().stream()
                 .filter(each -> each.order() != null)
-                .flatMap(
-                        each -> recoveries(around, each.name(), each.order()).map(delay -> delay + reactionNanos(each)));
-        Stream<Long> slowestOrder = orderDelays(around, faults)
-                .filter(nanos -> nanos > settings.nanos(DECISION_TIME))
-                .max(Long::compare)
-                .stream();
+                .flatMap(each ->
+                        recoveries(around, each.name(), each.order()).map(delay -> delay + reactionNanos(each)));
+        Stream<Long> slowestOrder =
+                orderDelays(around, faults)
+                        .filter(nanos -> nanos > settings.nanos(DECISION_TIME))
+                        .max(Long::compare)
+                        .stream();
         return Stream.concat(alarms, slowestOrder)
                 .min(Long::compare)
                 .map(nanos -> settings.withDefault(DETECT, Durations.format(Math.ceil(nanos / 1e9) * 1e9)))
@@ -78,10 +79,10 @@ public final class AlarmedOperator {
                         });
         return Stream.concat(ofOperations, ofFaults)
                 .flatMap(at -> new ResponseRule(Restore.NAME, at, true)
-                        .cause(causes, -1, _ -> false)
-                        .filter(PossibleCause::strikesComponents)
-                        .map(cause -> at - cause.atNanos())
-                        .stream());
+                                .cause(causes, -1, _ -> false)
+                                .filter(PossibleCause::strikesComponents)
+                                .map(cause -> at - cause.atNanos())
+                                .stream());
     }
 
     /** Returns the delays from an order to the recovery steps among it and its successors. */
