@@ -44,7 +44,7 @@ export function showGallery(scenarios, model) {
   $('search').oninput = () => {
     const terms = wordsOf($('search').value);
     const found = [...new Set([...featured, ...scenarios])]
-      .filter(each => matches(`${each.name} ${item(each).textContent}`, `${each.group} ${architectureOf(each.text)[1]}`, terms));
+      .filter(each => matches(`${each.name} ${item(each).textContent}`, `${each.group} DB ${architectureOf(each.text)[1]}`, terms));
     $('listed').replaceChildren(...(terms.length ? found : featured).map(item));
     $('matches').textContent = terms.length ? `${found.length} of ${scenarios.length} scenarios` : '';
   };

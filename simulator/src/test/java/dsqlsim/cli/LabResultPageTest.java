@@ -110,6 +110,7 @@ class LabResultPageTest {
         assertThat(found("TPC-b")).containsExactly("tpc-b");
         assertThat(found("postgres")).contains("Zone loss", "Manual failover");
         assertThat(found("RDS MySQL")).contains("Manual failover").doesNotContain("Region loss");
+        assertThat(found("Aurora Global DB")).contains("Manual failover").doesNotContain("Region loss");
         assertThat(found("dynamodb")).contains("lww-clock-skew");
         for (String words : List.of("AZ loss", "zone outage", "availability zone failure")) {
             assertThat(found(words)).startsWith("Zone loss").doesNotContain("Region loss");
