@@ -182,6 +182,24 @@ class LabEditsPageTest {
     }
 
     @Test
+    void theMarkOfAClosedTabAddsOneDraftAndLosesNone() {
+        startPage();
+        follow("{shows: []}");
+        element("scenario").sendKeys("# mine");
+        driver.executeScript("localStorage['dsqlsim-tab-closed'] = location.hash.split('=')[1]");
+        element("scenario").sendKeys(" too");
+
+        element("questions").click();
+        browser.until("!$('gallery').hidden");
+        assertThat(driver.findElements(By.cssSelector("#drafts code")))
+                .extracting(WebElement::getText)
+                .containsExactly("# mine too", "# mine");
+        assertThat(driver.executeScript("return localStorage.length"))
+                .as("two drafts and the closed tab's mark")
+                .isEqualTo(3L);
+    }
+
+    @Test
     void theStatusAndTheHintFollowTheText() {
         startPage();
         driver.executeScript(HOLD);

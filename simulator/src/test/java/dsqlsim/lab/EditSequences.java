@@ -127,6 +127,9 @@ public final class EditSequences {
              cells: [{failure: 'zone', title: 'Zone lost', architecture: 'dsql', status: 'PASS', effect: 'back in 2 s', scenario: ''}]}
             """;
 
+    /** The keys under which tabs say which draft they show. */
+    private static final String MARKS = "Object.keys(localStorage).filter(key => key.startsWith('dsqlsim-tab-'))";
+
     private enum Control {
         TYPE_NOTE,
         TYPE_LOAD,
@@ -583,6 +586,7 @@ public final class EditSequences {
     private String openSecondTab() {
         String first = driver.getWindowHandle();
         String url = driver.getCurrentUrl();
+        driver.executeScript("window.earlierMarks = " + MARKS);
         driver.switchTo().newWindow(WindowType.TAB);
         prepareTab(driver);
         driver.get(url);
@@ -591,14 +595,12 @@ public final class EditSequences {
         return first;
     }
 
-    /** A closed tab can leave its mark. That adds a draft at the next edit, so the first tab removes the mark. */
+    /** A tab that is closed while it is busy gets no 'pagehide' event, and leaves its mark. That would add a draft at the next edit. */
     private void closeSecondTab(String first) {
         driver.close();
         driver.switchTo().window(first);
-        driver.executeScript("""
-                for (const key of Object.keys(localStorage)) if (key.startsWith('dsqlsim-tab-')) localStorage.removeItem(key);
-                return import('./drafts.js').then(({markShown}) => markShown(location.hash.split('#draft=')[1]));
-                """);
+        driver.executeScript(
+                "for (const key of " + MARKS + ") if (!earlierMarks.includes(key)) localStorage.removeItem(key)");
     }
 
     private void paste(String text) {
