@@ -73,13 +73,13 @@ class ImportLogCommandTest {
 
     @Test
     @Tag("campaign")
-    void theThreeCommandsOfTheManualLeadToAnAssessment() throws IOException {
+    void theCommandsOfTheManualLeadToAnAssessment() throws IOException {
         List<String> page = Files.readAllLines(Path.of("../docs/import-sql.md"));
         List<String> commands = page.stream()
                 .takeWhile(each -> !each.equals("## Importing pgbench scripts"))
                 .filter(each -> each.startsWith("./dsqlsim "))
                 .toList();
-        assertThat(commands).hasSize(3);
+        assertThat(commands).hasSize(4);
         Path report = folder.resolve("report.json");
         for (String command : commands) {
             List<String> arguments = new ArrayList<>();

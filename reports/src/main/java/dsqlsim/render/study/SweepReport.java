@@ -259,6 +259,8 @@ public final class SweepReport {
         // Throughput and cost follow the load, so they come last although they can change most.
         return changing.stream()
                 .filter(each -> asked.isEmpty() && !isExpected(changing.getFirst()))
+                // A sweep without summaries shows its RTO only here.
+                .filter(each -> !changing.getFirst().startsWith("rto"))
                 .filter(each -> !List.of("throughput", "cost").contains(each))
                 .max(Comparator.comparingDouble(
                         metric -> spread(line.stream().map(each -> each.series().mean(metric)))))

@@ -90,25 +90,36 @@ public record SearchResult(
     public SearchResult withKept(int files, List<SearchFinding> failed) {
         List<SearchFinding> all = new ArrayList<>(failed);
         all.addAll(findings);
-        return files == 0
-                ? this
-                : new SearchResult(
-                        scenario,
-                        failed.stream().map(SearchFinding::verdict).reduce(verdict, VerdictRules::worst),
-                        runs,
-                        unplaced,
-                        all,
-                        coverage,
-                        omitted,
-                        limits,
-                        reproduce,
-                        format,
-                        version,
-                        model,
-                        seed,
-                        warningTexts,
-                        triesWithDuplicates,
-                        new KeptTries(files - failed.size(), failed.size()));
+        Verdict worst = failed.stream().map(SearchFinding::verdict).reduce(verdict, VerdictRules::worst);
+        return files == 0 ? this : with(worst, all, new KeptTries(files - failed.size(), failed.size()));
+    }
+
+    /** Returns this result for files that others can read. A command that keeps a finding names the folder of the user's scenario. */
+    public SearchResult withoutKeepCommands() {
+        return with(
+                verdict,
+                findings.stream().map(each -> each.with(each.cause(), null)).toList(),
+                kept);
+    }
+
+    private SearchResult with(Verdict judged, List<SearchFinding> all, KeptTries tries) {
+        return new SearchResult(
+                scenario,
+                judged,
+                runs,
+                unplaced,
+                all,
+                coverage,
+                omitted,
+                limits,
+                reproduce,
+                format,
+                version,
+                model,
+                seed,
+                warningTexts,
+                triesWithDuplicates,
+                tries);
     }
 
     /**
