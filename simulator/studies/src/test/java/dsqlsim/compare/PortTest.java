@@ -317,4 +317,27 @@ class PortTest {
             }
         }
     }
+
+    /** The default operator of most seeds would act within the first hour. */
+    @ParameterizedTest
+    @CsvSource({"1", "2"})
+    void theDefaultOperatorWaitsForALateOrder(int seed) {
+        Scenario scenario = Tiny.read(
+                AURORA,
+                "topology.architecture=self-managed",
+                "seed=" + seed,
+                "duration=130m",
+                "workload.app.arrivals=0.02/s",
+                "workload.app.region=eu-west-2",
+                "workload.app.timeout=3s",
+                "self-managed.standby=async",
+                "self-managed.repoint=10s",
+                "faults=[{at: 10m, zone-outage: eu-west-1a}]",
+                "operations=[{at: 2h, restore: {}}]");
+
+        assertThat(MovedAlarmsTest.downtime(MovedAlarmsTest.run(scenario))).isBetween(6_400.0, 7_000.0);
+        assertThat(OperatorPolicy.withoutFaults(scenario).settings().hasLedgerDefault("self-managed.detect"))
+                .as("the detection time after other faults is the default")
+                .isTrue();
+    }
 }

@@ -5,6 +5,7 @@ import dsqlsim.fault.Operate;
 import dsqlsim.fault.ResponseRule;
 import dsqlsim.fault.ResponseRule.PossibleCause;
 import dsqlsim.fault.Restore;
+import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Settings;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Surroundings;
@@ -16,7 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Keeps the operator of a self-managed database from acting before the file's alarm or timed order. A stated decision time would otherwise
+ * Keeps the operator of a self-managed database from acting before the file's alarm or timed order. The operator's time would otherwise
  * count from the failure, and the file's own response would have no effect.
  */
 public final class AlarmedOperator {
@@ -28,7 +29,15 @@ public final class AlarmedOperator {
 
     /** Returns the settings, with the usual time from a failure to the file's first recovery step as the default detection time. */
     static Settings fit(Settings settings, Surroundings around, List<Fault> faults) {
-        if (!usesDecisionTime(settings)) {
+        if (statesOwnTimes(settings)) {
+            return settings;
+        }
+        boolean stated = settings.overridden(DECISION_TIME);
+        // A response that is due before the operator even notices the failure needs no protection.
+        long earliest = stated
+                ? settings.nanos(DECISION_TIME)
+                : settings.remembering().distribution(DETECT).median();
+        if (earliest == 0 && !stated) {
             return settings;
         }
         Stream<Long> alarms = around.monitors().stream()
@@ -37,11 +46,12 @@ public final class AlarmedOperator {
                         recoveries(around, each.name(), each.order()).map(delay -> delay + reactionNanos(each)));
         Stream<Long> slowestOrder =
                 orderDelays(around, faults)
-                        .filter(nanos -> nanos > settings.nanos(DECISION_TIME))
+                        .filter(nanos -> nanos > earliest)
                         .max(Long::compare)
                         .stream();
         return Stream.concat(alarms, slowestOrder)
                 .min(Long::compare)
+                .filter(nanos -> stated || nanos > earliest)
                 .map(nanos -> settings.withDefault(DETECT, Durations.format(Math.ceil(nanos / 1e9) * 1e9)))
                 .orElse(settings);
     }
@@ -49,15 +59,17 @@ public final class AlarmedOperator {
     /** Returns the settings of a scenario for other faults than its own, to which its timed orders do not respond. */
     public static Settings withoutTimedOrders(Scenario scenario) {
         Settings settings = scenario.settings();
-        return usesDecisionTime(settings) && !settings.hasLedgerDefault(DETECT)
-                ? fit(settings.withDefault(DETECT, "0ms"), scenario.around(), List.of())
-                : settings;
+        if (statesOwnTimes(settings) || settings.hasLedgerDefault(DETECT)) {
+            return settings;
+        }
+        String usual = settings.overridden(DECISION_TIME)
+                ? "0ms"
+                : Ledger.find(DETECT).orElseThrow().standard(scenario.preset(), false);
+        return fit(settings.withDefault(DETECT, usual), scenario.around(), List.of());
     }
 
-    private static boolean usesDecisionTime(Settings settings) {
-        return settings.overridden(DECISION_TIME)
-                && !settings.overridden(DETECT)
-                && !settings.overridden("self-managed.decide");
+    private static boolean statesOwnTimes(Settings settings) {
+        return settings.overridden(DETECT) || settings.overridden("self-managed.decide");
     }
 
     /** Returns the delay of each timed recovery step after the outage to which it responds. */
