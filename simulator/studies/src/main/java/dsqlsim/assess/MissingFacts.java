@@ -79,7 +79,7 @@ public record MissingFacts(Scenario scenario) {
         return facts.stream().distinct().toList();
     }
 
-    /** Returns all facts. For contended rows, or a limit on the cost or on DSQL's latency, it briefly simulates the system without a fault. */
+    /** Returns all facts. For contended rows, a tight pool, or a limit on the cost or on DSQL's latency, it briefly simulates the system without a fault. */
     public List<String> all() {
         List<String> facts = new ArrayList<>(withoutRun());
         if (hasRtoBelow(Double.POSITIVE_INFINITY, Disruption.REGION)
@@ -190,18 +190,29 @@ public record MissingFacts(Scenario scenario) {
     }
 
     private Optional<String> unstated(UnstatedTime time, Disruption... types) {
-        if (!time.isMissingFrom(scenario) || !hasRtoBelow(time.longestSeconds(), types)) {
+        if (!time.isMissingFrom(scenario)) {
             return Optional.empty();
         }
+        boolean ofRto = hasRtoBelow(time.longestSeconds(), types);
+        boolean ofRequests = scenario.faults().stream().anyMatch(each -> List.of(types).contains(each.disruption()))
+                && (limits(LimitKind.AVAILABILITY) || (time == UnstatedTime.STANDBY_STALL && limits(LimitKind.LATENCY)));
+        if (!ofRto && !ofRequests) {
+            return Optional.empty();
+        }
+        String longest = Figures.duration(time.longestSeconds());
         return Optional.of(Doubt.text(
-                "An RTO below " + Figures.duration(time.longestSeconds()) + " cannot pass where " + time.reason(),
+                (ofRto ? "An RTO below " + longest : "A limit on requests that an outage of " + longest + " would break")
+                        + " cannot pass where " + time.reason(),
                 time.measurement() + ", and add '" + time.setting() + ": TIME' under 'settings'"));
     }
 
     private Optional<String> failingLoad() {
         if (!hasRtoBelow(Double.POSITIVE_INFINITY, Disruption.values())
-                || scenario.stopAttempts() > 0
-                || RowContention.mostClaimsPerSecond(scenario) < CONTENDED_CLAIMS) {
+                || scenario.stopAttempts() > 0) {
+            return Optional.empty();
+        }
+        boolean contended = RowContention.mostClaimsPerSecond(scenario) >= CONTENDED_CLAIMS;
+        if (!contended && !SystemFile.of(AssessmentRequest.of(scenario)).hasTightPool()) {
             return Optional.empty();
         }
         double usual = scenario.settings().remembering().number(SERVED);
@@ -217,7 +228,7 @@ public record MissingFacts(Scenario scenario) {
                         "No RTO can pass, because " + Figures.share(each.failed()) + " of the '" + each.name()
                                 + "' transactions fail without any fault, and " + Figures.share(required)
                                 + " must be served",
-                        "retry more often, or spread the writes over more rows" + acceptance(each.failed())));
+                        (contended ? "retry more often, or spread the writes over more rows" : "raise 'connections.pool'") + acceptance(each.failed())));
     }
 
     /** Returns the alternative step that accepts a share of failures; empty if they are too many. */
