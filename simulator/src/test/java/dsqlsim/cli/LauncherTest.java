@@ -50,6 +50,12 @@ class LauncherTest {
         assertLaunch(folder, status, output);
     }
 
+    @Test
+    void aStubWithoutAJavaIsRefused(@TempDir Path folder) throws Exception {
+        writeTool(folder, "java", "echo 'No Java runtime is present.' >&2; exit 1");
+        assertLaunch(folder, 70, "does not start");
+    }
+
     private static void writeTool(Path folder, String name, String script) throws IOException {
         Path tool = Files.createDirectories(folder.resolve("tools/bin")).resolve(name);
         Files.writeString(tool, "#!/bin/sh\n" + script + "\n");

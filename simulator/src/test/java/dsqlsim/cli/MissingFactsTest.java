@@ -55,7 +55,6 @@ class MissingFactsTest {
             objectives.rto=45s;workload.app.application={standby: none};application.health-check=9s | application.lost-node-time: TIME | application.lost-node-time=5s
             objectives={};expect=[rto < 9s];faults=[{at: 5s, zone-outage: us-east-1b}]       | aurora.failover-detect: TIME      | aurora.failover-detect=8s
             objectives={};expect=[availability > 99%];faults=[{at: 5s, zone-outage: us-east-1b}] | aurora.failover-detect: TIME  | aurora.failover-detect=8s
-            workload.app.connections={pool: 1};workload.app.transactions={writes: 1, work: 900ms};workload.app.timeout=2s | connections.pool               | workload.app.connections={pool: 9}
             expect=[cost < 1000]                                                             | engine.capacity: VCPUS            | engine.capacity=2
             topology.architecture=dsql-single-region;objectives.rto=40s;faults=[{at: 5s, for: 2s, region-outage: us-east-1}] | storage.snapshot-age: TIME | storage.snapshot-age=5s
             imported.modelled=60%                                                            | imported.modelled                 | imported.modelled=90%

@@ -245,6 +245,14 @@ class KeptCounterexampleTest {
     }
 
     @Test
+    void aFolderThatCannotBeListedFails() throws IOException {
+        Path kept = Files.createDirectories(folder.resolve("mine.counterexamples"));
+        Files.createSymbolicLink(kept.resolve("loop"), kept);
+        system(FIXED);
+        assertThatThrownBy(this::firstFailure).isInstanceOf(AssertionError.class).hasMessageContaining(kept.toString());
+    }
+
+    @Test
     void aBrokenLinkToTheFolderFails() throws IOException {
         Files.createSymbolicLink(folder.resolve("mine.counterexamples"), folder.resolve("moved"));
         system(FIXED);

@@ -79,7 +79,7 @@ public record MissingFacts(Scenario scenario) {
         return facts.stream().distinct().toList();
     }
 
-    /** Returns all facts. For contended rows, a tight pool, or a limit on the cost or on DSQL's latency, it briefly simulates the system without a fault. */
+    /** Returns all facts. For contended rows, or a limit on the cost or on DSQL's latency, it briefly simulates the system without a fault. */
     public List<String> all() {
         List<String> facts = new ArrayList<>(withoutRun());
         if (hasRtoBelow(Double.POSITIVE_INFINITY, Disruption.REGION)
@@ -208,11 +208,8 @@ public record MissingFacts(Scenario scenario) {
 
     private Optional<String> failingLoad() {
         if (!hasRtoBelow(Double.POSITIVE_INFINITY, Disruption.values())
-                || scenario.stopAttempts() > 0) {
-            return Optional.empty();
-        }
-        boolean contended = RowContention.mostClaimsPerSecond(scenario) >= CONTENDED_CLAIMS;
-        if (!contended && !SystemFile.of(AssessmentRequest.of(scenario)).hasTightPool()) {
+                || scenario.stopAttempts() > 0
+                || RowContention.mostClaimsPerSecond(scenario) < CONTENDED_CLAIMS) {
             return Optional.empty();
         }
         double usual = scenario.settings().remembering().number(SERVED);
@@ -228,7 +225,7 @@ public record MissingFacts(Scenario scenario) {
                         "No RTO can pass, because " + Figures.share(each.failed()) + " of the '" + each.name()
                                 + "' transactions fail without any fault, and " + Figures.share(required)
                                 + " must be served",
-                        (contended ? "retry more often, or spread the writes over more rows" : "raise 'connections.pool'") + acceptance(each.failed())));
+                        "retry more often, or spread the writes over more rows" + acceptance(each.failed())));
     }
 
     /** Returns the alternative step that accepts a share of failures; empty if they are too many. */

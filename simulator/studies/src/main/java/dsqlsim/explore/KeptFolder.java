@@ -45,8 +45,8 @@ public record KeptFolder(Path path) {
             return all.filter(each -> !Files.isDirectory(each) && !isIgnored(path.relativize(each)))
                     .sorted()
                     .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        } catch (IOException | UncheckedIOException e) {
+            return List.of(path); // Reading the folder as a file then fails the gate with its name.
         }
     }
 
