@@ -15,7 +15,7 @@ settings: {backup.stop-writes: on, network.connect-round-trips: 7, adjudicator.p
   self-managed.backup-phase: 0s, self-managed.backup-duration: 1s, self-managed.backup-failure: 0%,
   self-managed.check-every: 1s, self-managed.detect: 10s, self-managed.decide: 5s, self-managed.provision: 1s,
   self-managed.promote-time: 1s, self-managed.validate: 1s, self-managed.repoint: 1s,
-  backup.data-size: 1MB}
+  backup.data-size: 1MB, storage.snapshot-age: 5m}
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
   - {name: app, region: us-east-2, clients: {count: 4, think: 1s}, transactions: {reads: 2, work: 20ms}, keys: {table: orders, space: 2000}, client: hikaricp, routing: {failover: [us-east-1]}, application: {standby: us-east-1, switch: operator, decision-time: 5s, probe: deep, capacity: 50%, scale-up: 10s, scale-first: true}}

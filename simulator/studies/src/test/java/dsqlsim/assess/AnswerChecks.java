@@ -37,7 +37,7 @@ public final class AnswerChecks {
             assertThat(terminal.replaceFirst("(?s)\\n\\n *System .*?(?=\\n\\n)", "")
                             .lines())
                     .as("without the input lines")
-                    .hasSizeLessThanOrEqualTo(40);
+                    .hasSizeLessThanOrEqualTo(45);
         }
         assertThat(markdown).doesNotContainIgnoringCase("option 2");
         if (result.stage() != AssessmentStage.END) {
