@@ -200,7 +200,7 @@ class CorrectedInputsTest {
             requests-outlast-a-drain       | slow    | faults.0.slow.factor
             drain-beside-a-dead-connection | suspect | health.sustain
             drain-beside-a-repair          | suspect | health.sustain
-            repair-between-retransmissions | fault   |
+            repair-between-retransmissions | dead-connection | workload.app.timeout
             """)
     void furtherReplaysFindTheCauseOnDsql(String name, String phase, String setting) throws Exception {
         furtherReplaysFindTheCause(name, phase, setting);
