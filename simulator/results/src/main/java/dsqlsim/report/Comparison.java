@@ -185,12 +185,6 @@ public record Comparison(
         return worst.stream().filter(WorstCase::ran).map(this::hardest).toList();
     }
 
-    /** True if objectives were stated, and no design meets them. */
-    public boolean isOutOfReach() {
-        return worst.stream().anyMatch(each -> each.verdict() != null)
-                && passing().isEmpty();
-    }
-
     /** True if the faults did nothing to a design, which therefore proves nothing. */
     public boolean isSpared(WorstCase design) {
         int faults = hardest(design).faults().size();
