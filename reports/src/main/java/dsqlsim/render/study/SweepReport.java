@@ -367,11 +367,14 @@ public final class SweepReport {
                 .filter(each -> each.seconds() > 0)
                 .map(each -> " Most data at risk: " + each.text() + ".")
                 .orElse("");
+        boolean reversed = sweep.points().stream()
+                .anyMatch(each -> each.confirmation() != null && each.confirmation().worst() != null);
         return (alike
                         ? "RTO at every point: " + shortest + "."
                         : "Shortest RTO: " + shortest + " (at " + label(best) + "). Longest: " + longest + " (at "
                                 + label(worst) + ").")
-                + loss;
+                + loss
+                + (reversed ? " These figures omit the further seeds that did not pass." : "");
     }
 
     /** Says where the verdict changes. Neighbours with the same verdict form one range. */
