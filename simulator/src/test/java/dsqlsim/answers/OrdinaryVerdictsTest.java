@@ -118,7 +118,9 @@ class OrdinaryVerdictsTest {
         return expectation.verdict() == Verdict.UNKNOWN
                 && expectation.found() != null
                 && withheld(result).stream()
-                        .anyMatch(each -> expectation.found().endsWith(each.clause()));
+                        // Each limit has its own range between the reason and the step.
+                        .anyMatch(each -> expectation.found().contains(each.reason())
+                                && expectation.found().endsWith(each.step()));
     }
 
     private static List<RunDoubt> withheld(RunResult result) {
