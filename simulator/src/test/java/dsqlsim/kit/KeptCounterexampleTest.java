@@ -249,7 +249,9 @@ class KeptCounterexampleTest {
         Path kept = Files.createDirectories(folder.resolve("mine.counterexamples"));
         Files.createSymbolicLink(kept.resolve("loop"), kept);
         system(FIXED);
-        assertThatThrownBy(this::firstFailure).isInstanceOf(AssertionError.class).hasMessageContaining(kept.toString());
+        assertThatThrownBy(this::firstFailure)
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining(kept.toString());
     }
 
     @Test

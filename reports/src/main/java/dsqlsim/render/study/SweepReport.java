@@ -368,7 +368,8 @@ public final class SweepReport {
                 .map(each -> " Most data at risk: " + each.text() + ".")
                 .orElse("");
         boolean reversed = sweep.points().stream()
-                .anyMatch(each -> each.confirmation() != null && each.confirmation().worst() != null);
+                .anyMatch(each ->
+                        each.confirmation() != null && each.confirmation().worst() != null);
         return (alike
                         ? "RTO at every point: " + shortest + "."
                         : "Shortest RTO: " + shortest + " (at " + label(best) + "). Longest: " + longest + " (at "

@@ -194,14 +194,18 @@ public record MissingFacts(Scenario scenario) {
             return Optional.empty();
         }
         boolean ofRto = hasRtoBelow(time.longestSeconds(), types);
-        boolean ofRequests = scenario.faults().stream().anyMatch(each -> List.of(types).contains(each.disruption()))
-                && (limits(LimitKind.AVAILABILITY) || (time == UnstatedTime.STANDBY_STALL && limits(LimitKind.LATENCY)));
+        boolean ofRequests =
+                scenario.faults().stream().anyMatch(each -> List.of(types).contains(each.disruption()))
+                        && (limits(LimitKind.AVAILABILITY)
+                                || (time == UnstatedTime.STANDBY_STALL && limits(LimitKind.LATENCY)));
         if (!ofRto && !ofRequests) {
             return Optional.empty();
         }
         String longest = Figures.duration(time.longestSeconds());
         return Optional.of(Doubt.text(
-                (ofRto ? "An RTO below " + longest : "A limit on requests that an outage of " + longest + " would break")
+                (ofRto
+                                ? "An RTO below " + longest
+                                : "A limit on requests that an outage of " + longest + " would break")
                         + " cannot pass where " + time.reason(),
                 time.measurement() + ", and add '" + time.setting() + ": TIME' under 'settings'"));
     }

@@ -45,10 +45,7 @@ public final class AlarmedOperator {
                 .flatMap(each ->
                         recoveries(around, each.name(), each.order()).map(delay -> delay + reactionNanos(each)));
         Stream<Long> slowestOrder =
-                orderDelays(around, faults)
-                        .filter(nanos -> nanos > earliest)
-                        .max(Long::compare)
-                        .stream();
+                orderDelays(around, faults).filter(nanos -> nanos > earliest).max(Long::compare).stream();
         return Stream.concat(alarms, slowestOrder)
                 .min(Long::compare)
                 .filter(nanos -> stated || nanos > earliest)
