@@ -55,7 +55,7 @@ class RemedyImportTest {
             GLOBAL instance=Home | region rto=5m | Run an instance | instance=Always | Aurora: a DB instance |
             GLOBAL rds.global_db_rpo=20 | region rto=5m | Remove the lag | rds.global_db_rpo=-1 | Aurora: rds.global |
             GLOBAL application | region rto=10m | Run a full | application=Always Route=Always | A second deployment |
-            STANDBY MinSize=1 | region rto=10m | Keep the standby | MinSize=4 | The standby's minimum |
+            STANDBY MinSize=0 | region rto=10m | Keep the standby | MinSize=4 | The standby's minimum |
             STANDBY TTL=900 | app-outage rto=5m | Lower the TTL | TTL=60 | Route 53: TTL |
             STANDBY FailureThreshold=10 | app-outage rto=4m | Fail over after | FailureThreshold=3 | Route 53: FailureThreshold |
             STANDBY | app-outage rto=115s | Check the | RequestInterval=10 | Route 53: RequestInterval |
