@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.PassStatus;
+import dsqlsim.report.RunResult;
 import dsqlsim.report.ServiceReturn;
 import dsqlsim.testing.Campaign;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,10 +36,15 @@ class BusySystemsTest {
             assertThat(rto(harmless)).as(harmless).isZero();
 
             String paused = system + "faults: [{at: 30s, for: " + stop + "s, pause: {role: database}}]";
-            FaultResult pause = new LoggedRun(paused).result.faults().get(0);
+            RunResult result = new LoggedRun(paused).result;
+            FaultResult pause = result.faults().get(0);
             assertThat(ServiceReturn.of(pause).after()).as(paused).isGreaterThan(stop - 1.5);
             // A late request can still wait for the whole queue of a saturated pool.
-            assertThat(LoggedRun.rto(pause.rto())).as(paused).isBetween(stop - 1.5, stop + (seed % 2 == 0 ? 8 : 1.5));
+            // Long work repeats the pause as a time without successes. A wait for a row lock in that time is a stall.
+            double locked = Objects.requireNonNullElse(result.metrics().get("lock-wait.max"), 0.0);
+            assertThat(LoggedRun.rto(pause.rto()))
+                    .as(paused)
+                    .isBetween(stop - 1.5, stop + (seed % 2 == 0 ? 8 : 1.5 + Math.min(stop, locked)));
 
             // DSQL still commits while its storage is paused.
             String refused = system.replace("self-managed", "dsql-single-region") + "faults: [{at: 30s, for: 4s, "

@@ -193,6 +193,12 @@ class CorrectedInputsTest {
         assertThat(oracle.grade(oracle.inferred())).isEqualTo(Grade.RIGHT);
     }
 
+    @Test
+    void aLuckyReplayConfirmsNoTtl() throws Exception {
+        assertThat(CauseOracle.of(text("lucky-dns-answers")).orElseThrow().gradePrinted())
+                .isNotEqualTo(Grade.WRONG);
+    }
+
     /** The grader changes only times, so it does not score a factor. */
     @ParameterizedTest
     @Tag("long")

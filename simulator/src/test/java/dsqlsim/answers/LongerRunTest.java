@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class LongerRunTest implements AnswerProperty {
     /** The kinds of doubt that a longer run can end. */
     private static final List<WarningKind> ENDED_BY_TIME =
-            List.of(WarningKind.UNFINISHED_OPERATION, WarningKind.PARTLY_TESTED_FAULT);
+            List.of(WarningKind.UNFINISHED_OPERATION, WarningKind.PARTLY_TESTED_FAULT, WarningKind.SAMPLING_ERROR);
 
     @Test
     @Tag("campaign")

@@ -7,6 +7,7 @@ import dsqlsim.report.ReplayedOutage;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.sensitivity.WaitReplays.WaitChange;
 import dsqlsim.vocabulary.RecoveryPhase;
+import dsqlsim.workload.RoutingSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +48,7 @@ final class ReplaySearch {
             return Optional.empty();
         }
         first.ifPresent(each -> replays.replay(List.of(each)));
-        if (moved(inferred, repair)) {
+        if (moved(inferred, repair) && (!changesRandomAnswers(inferred) || overrides.open() || moves(inferred, true))) {
             return Optional.of(tested(inferred));
         }
         if (overrides.open()) {
@@ -56,6 +57,14 @@ final class ReplaySearch {
         DecidingWait cause =
                 afterRefutedGain().orElse(new DecidingWait(RecoveryPhase.UNEXPLAINED.id(), null, null, null));
         return Optional.of(tested(cause)).filter(each -> !each.replays().isEmpty());
+    }
+
+    /** Another TTL gives clients with weighted routing other random endpoints. One replay can then gain by chance. */
+    private boolean changesRandomAnswers(DecidingWait wait) {
+        return "routing.dns-ttl".equals(wait.setting())
+                && overrides.scenario().workloads().stream()
+                        .anyMatch(each ->
+                                overrides.isAffected(each) && each.routing().policy() == RoutingSpec.Policy.WEIGHTED);
     }
 
     /** Continues after the first replay has left the RTO unchanged, or has made it worse. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The reasons not to trust a verdict of a smaller copy. This is the only list of them, and callers differ only in their response. An
  * estimate becomes unknown. A screened try, a range and an episode run again at full size. {@code FidelityLadder} confirms its deciding
- * run at full size. The doubts about skipped time are in {@link SampleGaps}, because only an estimate skips time.
+ * run at full size, and also compares the forms of one seed, which no single run can do. The doubts about skipped time are in {@link SampleGaps}, because only an estimate skips time.
  */
 public enum CopyDoubt {
     FULL_POOL,
