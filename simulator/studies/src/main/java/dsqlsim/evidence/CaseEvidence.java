@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The runs behind one verdict. It combines the tests of several targets, regions or hazards, and chooses the worst run for every
- * command. Of equal runs, it chooses the first.
+ * The runs behind one verdict. It combines the tests of several targets, regions or hazards, and chooses the worst run of a failure
+ * by {@link FailureHarm#ORDER}. Of equal runs, it chooses the first. Sweeps and diffs test no failure, and give that order to {@code RunRank}.
  *
  * @param tests one for each target. Runs that no share test has counted have a test without a share.
  */
