@@ -41,3 +41,8 @@ editor.onChange(() => {
   clearTimeout(timer);
   timer = setTimeout(recheck, CHECK_AFTER_MS);
 });
+
+// Another tab can store or discard a draft of this scenario.
+addEventListener('storage', () => {
+  if (opened) $('restore').hidden = !restorable();
+});

@@ -316,7 +316,7 @@ public final class EditSequences {
             }
             case RESTORE -> {
                 element("scenario").click();
-                browser.until("$('reset').hidden");
+                browser.until("$('reset').hidden && !$('restore').hidden");
                 currentStoredAt = left.lastKey();
                 show(left.remove(currentStoredAt), () -> click("restore"));
             }
