@@ -42,7 +42,7 @@ public record OutageDrift(RunResult before, RunResult now) {
                 double moved = (phase.secondsIn(b.parts()) - phase.secondsIn(a.parts())) / shorter;
                 if (CLIENT_PHASES.contains(phase.id())) {
                     clients += excusesClients ? moved : 0;
-                } else if (!paired && isRandom(phase, b)) {
+                } else if (!paired && movedByChance(phase, a, b)) {
                     timers += Math.abs(moved);
                 }
             }
@@ -73,7 +73,7 @@ public record OutageDrift(RunResult before, RunResult now) {
         double chance = Math.max(Significance.UNNOTICED_SECONDS, SEED_DRIFT * Math.min(restA, restB));
         for (RecoveryPhase phase : RecoveryPhase.values()) {
             double moved = phase.secondsIn(Outages.parts(b)) - phase.secondsIn(Outages.parts(a));
-            chance += isRandom(phase, b) ? Math.abs(moved) : 0;
+            chance += movedByChance(phase, a, b) ? Math.abs(moved) : 0;
         }
         return Math.abs(restB - restA) <= chance;
     }
@@ -103,6 +103,20 @@ public record OutageDrift(RunResult before, RunResult now) {
         return inputs == null
                 ? List.of()
                 : inputs.workloads().stream().map(WorkloadInputs::stated).toList();
+    }
+
+    /** A phase that only one outage has is an effect of changed faults, whichever length its timer drew. */
+    private boolean movedByChance(RecoveryPhase phase, RecoveryTime a, RecoveryTime b) {
+        boolean inBoth = phase.isIn(Outages.parts(a)) && phase.isIn(Outages.parts(b));
+        return isRandom(phase, b) && (inBoth || faults(before).equals(faults(now)));
+    }
+
+    /** Returns the kind and the length of each fault. */
+    private static List<Map.Entry<String, Long>> faults(RunResult result) {
+        return result.faults().stream()
+                .map(each -> Map.entry(
+                        each.kind(), each.healed() == null ? -1 : Math.round(1e3 * (each.healed() - each.at()))))
+                .toList();
     }
 
     /** Returns true if both results draw a phase from one distribution. A changed parameter of the same component is no chance. */

@@ -367,7 +367,16 @@ public final class OutageMarks {
                         .anyMatch(load -> load.name().equals(mark.subject())
                                 && load.region() == region
                                 && load.byName() == byName);
-        return byName && !healedAtItsEnd() ? lastWithin(OutageRules.RULES.lastingNanos(), moved) : last(moved);
+        return byName && !healedAtItsEnd() && !healedBeforeDnsReacted()
+                ? lastWithin(OutageRules.RULES.lastingNanos(), moved)
+                : last(moved);
+    }
+
+    /** Returns true if a fault ended, and DNS had withdrawn no endpoint by the end of the outage. A later move did not end it then. */
+    private boolean healedBeforeDnsReacted() {
+        List<String> withdrawals = List.of(EventTypes.ENDPOINT_UNHEALTHY, EventTypes.ENDPOINT_TAKEN_OUT);
+        return healedUpTo(outage.to()) != NONE
+                && events.ofTypes(withdrawals).stream().noneMatch(mark -> mark.at() <= outage.to());
     }
 
     /**
