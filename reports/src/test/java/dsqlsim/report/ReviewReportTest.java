@@ -35,6 +35,13 @@ import org.junit.jupiter.api.Test;
 /** A review recommends only a design that passes, and states what that recommendation needs. */
 class ReviewReportTest {
     private static final String ARCHITECTURE = "aurora-multi-az";
+    private static final String NEEDS = "It needs";
+    private static final String WEAKER_ISOLATION = "in place of serializable";
+    private static final String DIFFERENT_REGIONS = "different regions";
+    private static final String EVERY_DESIGN = "Every design";
+    private static final String LEAVES = "It leaves";
+    private static final String IF_RETRIED = "if the application retries";
+    private static final String ANNUAL_DOWNTIME = "Annual downtime";
 
     /** The builder of one design with one row. */
     private static final class Candidate {
@@ -220,8 +227,8 @@ class ReviewReportTest {
         today.keys = List.of(new StatedKey(null, "isolation", "serializable"));
         costly.keys = today.keys;
 
-        assertSays(review(today, cheap), "if the application is correct with read committed in place of serializable");
-        assertThat(formats(review(today, costly))).noneMatch(each -> each.contains("in place of serializable"));
+        assertSays(review(today, cheap), "if the application is correct with read committed " + WEAKER_ISOLATION);
+        assertThat(formats(review(today, costly))).noneMatch(each -> each.contains(WEAKER_ISOLATION));
     }
 
     @Test
@@ -275,11 +282,11 @@ class ReviewReportTest {
 
         assertSays(
                 review(today, cheap),
-                "needs a standby application, which the cost omits: eu-west-2 at 50 % capacity.",
-                "needs an operator in 'Zone lost'. The figures allow 60 s",
+                NEEDS + " a standby application, which the cost omits: eu-west-2 at 50 % capacity.",
+                NEEDS + " an operator in 'Zone lost'. The figures allow 60 s",
                 "A PASS can rest on one run",
                 "Abort rate");
-        assertThat(formats(review(today, costly))).noneMatch(each -> each.contains("It needs"));
+        assertThat(formats(review(today, costly))).noneMatch(each -> each.contains(NEEDS));
     }
 
     @Test
@@ -374,14 +381,14 @@ class ReviewReportTest {
     @Test
     void theFirstPageNamesTheRegionsOfThePrices() {
         assertSays(review(today, cheap), "The largest cost item of each design rests on list prices of us-east-1.");
-        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("different regions"));
+        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains(DIFFERENT_REGIONS));
         cheap.priceRegion = "eu-west-1";
         costly.priceRegion = null;
         costly.instances = "2 machines";
 
         assertSays(
                 review(today, cheap, costly),
-                "list prices of different regions: us-east-1 and eu-west-1.",
+                "list prices of " + DIFFERENT_REGIONS + ": us-east-1 and eu-west-1.",
                 "us-east-1 prices",
                 "eu-west-1 prices",
                 "stated price",
@@ -478,7 +485,7 @@ class ReviewReportTest {
                 "The FAIL of 'today' in 'Zone lost' rests on the unstated DNS TTL (60 s, routing.dns-ttl).",
                 "FAIL 55 s",
                 "rests on the unstated");
-        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("Every design"));
+        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains(EVERY_DESIGN));
     }
 
     @Test
@@ -489,11 +496,11 @@ class ReviewReportTest {
         other.waitsFor("The TTL is too long", "dns", "routing.dns-ttl");
         slow.waitsFor("The recovery waits for an operator", "decide", "compare.decision-time");
         assertThat(AssessmentReport.summary(review(today, other)).head().answer())
-                .startsWith("Every design misses 'Zone lost': clients follow stale DNS answers. No design");
+                .startsWith(EVERY_DESIGN + " misses 'Zone lost': clients follow stale DNS answers. No design");
         today.assumed = List.of("DNS TTL (60 s): passes a screening at 1 s");
         assertSays(
                 review(today, other),
-                "Every design misses 'Zone lost' because of the assumed DNS TTL (60 s).",
+                EVERY_DESIGN + " misses 'Zone lost' because of the assumed DNS TTL (60 s).",
                 "No design is recommended.",
                 "State the real value as routing.dns-ttl");
         assertThat(AssessmentReport.summary(review(today, other, slow)).head().answer())
@@ -517,9 +524,9 @@ class ReviewReportTest {
 
     @Test
     void manyCommitsInDoubtAreACondition() {
-        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("It leaves"));
+        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains(LEAVES));
         cheap.inDoubt = 40;
-        assertSays(review(today, cheap), "Conditions", "It leaves 40 commits in doubt in 'Zone lost'.", "Abort rate");
+        assertSays(review(today, cheap), "Conditions", LEAVES + " 40 commits in doubt in 'Zone lost'.", "Abort rate");
     }
 
     @Test
@@ -551,12 +558,12 @@ class ReviewReportTest {
 
         assertSays(
                 review(today, cheap, costly),
-                "if the application retries conflicts (4 attempts).",
+                IF_RETRIED + " conflicts (4 attempts).",
                 "DNS TTL (60 s, routing.dns-ttl)",
                 "no verdict in 'Region lost'",
                 "not tested");
         today.attempts = 4;
-        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("if the application retries"));
+        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains(IF_RETRIED));
     }
 
     @Test
@@ -583,16 +590,17 @@ class ReviewReportTest {
 
     @Test
     void anAnnualDowntimeHasItsFailureRates() {
-        assertThat(AssessmentReport.markdown(cheap.result())).doesNotContainIgnoringCase("annual downtime");
-        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("nnual downtime"));
+        assertThat(AssessmentReport.markdown(cheap.result())).doesNotContainIgnoringCase(ANNUAL_DOWNTIME);
+        assertThat(formats(review(today, cheap)))
+                .allSatisfy(each -> assertThat(each).doesNotContainIgnoringCase(ANNUAL_DOWNTIME));
         cheap.rates = List.of(new FailureSource("zone-outage eu-west-1a", 0.5, "2h", 7_200, true));
         String rates = "zone-outage eu-west-1a 0.5 a year, for 2 h. They are assumed";
 
-        assertSays(review(today, cheap), "Annual downtime", "12 min", rates);
+        assertSays(review(today, cheap), ANNUAL_DOWNTIME, "12 min", rates);
         assertThat(List.of(
                         AssessmentReport.html(cheap.result()),
                         TerminalReport.render(AssessmentReport.summary(cheap.result()), false, 100)))
-                .allSatisfy(each -> assertThat(plain(each)).containsSubsequence("Annual downtime: 12 min", rates));
+                .allSatisfy(each -> assertThat(plain(each)).containsSubsequence(ANNUAL_DOWNTIME + ": 12 min", rates));
     }
 
     @Test

@@ -42,6 +42,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Replays confirm, replace or withhold an inferred cause, and {@code --set} reproduces their figures. */
 @Tag("slow")
 class CauseReplayTest {
+    private static final String REPLAYED_DETECTION = "failover-detect = 10s, the RTO";
+
     private static final String SLOW_DETECTION = """
             dsqlsim: 1
             duration: 80s
@@ -215,14 +217,14 @@ class CauseReplayTest {
         String options =
                 "--as=aurora-multi-az;--seed=7;--set=workload.app.timeout=2s;--set=aurora.failover-detect=20s;";
         String tested = CommandAnswer.of(text, "run", options.split(";")).text().replaceAll("\\s+", " ");
-        Matcher replay = Pattern.compile("With aurora.failover-detect = 10s, the RTO is (\\S+ s)")
+        Matcher replay = Pattern.compile("With aurora." + REPLAYED_DETECTION + " is (\\S+ s)")
                 .matcher(tested);
 
         assertThat(replay.find()).as(tested).isTrue();
         assertThat(CommandAnswer.of(text, "run", (options + "--set=aurora.failover-detect=10s").split(";"))
                         .text())
                 .containsPattern("RTO \\(downtime\\) +" + replay.group(1))
-                .doesNotContain("failover-detect = 10s, the RTO");
+                .doesNotContain(REPLAYED_DETECTION);
     }
 
     @Test

@@ -8,6 +8,7 @@ import dsqlsim.answers.LoggedRun.LoggedRequest;
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.service.MonitorSpec.AlarmSpec;
+import dsqlsim.vocabulary.RecoveryPhase;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -161,7 +162,7 @@ class ClientTimersTest {
                 """.formatted(connections, fault), "run", "--verbose")
                 .text();
 
-        assertThat(answer.replaceAll("\\s+", " ")).contains(cause).doesNotContain("unexplained");
+        assertThat(answer.replaceAll("\\s+", " ")).contains(cause).doesNotContain(RecoveryPhase.UNEXPLAINED.label());
     }
 
     /** A real alarm with these periods took 521 s. The probe is killed before it stores a data point. */

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 /** An answer that compares systems names what its ranking hides. */
 @Tag("slow")
 class ComparedHeadlineTest {
+    private static final String ASSUMED_SIZE = "vCPUs per instance";
+
     private static final String LIGHT = """
             dsqlsim: 1
             duration: 3s
@@ -28,8 +30,9 @@ class ComparedHeadlineTest {
 
         assertThat(answer(LIGHT, "compare", all))
                 .contains(
-                        "The cost of aurora-multi-az and self-managed assumes up to 16 vCPUs", "1 machine of 16 vCPUs");
-        assertThat(answer(LIGHT, "compare", all, "--set=engine.capacity=4")).doesNotContain("vCPUs per instance");
+                        "The cost of aurora-multi-az and self-managed assumes up to 16 " + ASSUMED_SIZE,
+                        "1 machine of 16 vCPUs");
+        assertThat(answer(LIGHT, "compare", all, "--set=engine.capacity=4")).doesNotContain(ASSUMED_SIZE);
         assertThat(answer(LIGHT, "compare", all, "--set=cost.aurora-instance-price=0.26"))
                 .contains("The cost of self-managed assumes", "2 provisioned instances of 16 vCPUs (the default");
     }
@@ -79,7 +82,7 @@ class ComparedHeadlineTest {
                 """;
 
         assertThat(answer(idle, "compare", "--architectures=aurora-global", "--as-written"))
-                .contains("aurora-global lost no commit in these runs, but has up to")
-                .doesNotContain("without data loss");
+                .containsPattern(
+                        "\\(simulated\\) aurora-global lost no commit in these runs, but has up to \\d+ ms at risk\\. Failed requests");
     }
 }

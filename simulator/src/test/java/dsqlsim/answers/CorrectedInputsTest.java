@@ -149,16 +149,19 @@ class CorrectedInputsTest {
     }
 
     @Test
-    void riskFollowsUsersUntilTheirConnectionsEnd() throws IOException {
+    void riskFollowsUsersUntilTheirConnectionsEnd(@TempDir Path folder) throws IOException {
+        Path json = folder.resolve("risk.json");
+
         assertThat(answer(
                         "risk-of-kept-connections",
                         "risk",
                         "--runs=2",
                         "--set=application.keep-alive=11m",
-                        "--set=measure.pass-share=75%"))
+                        "--set=measure.pass-share=75%",
+                        "--json=" + json))
                 .startsWith("PASS")
-                .containsPattern("infrastructure 1[123] min")
-                .doesNotContain("last until the repair");
+                .containsPattern("infrastructure 1[123] min");
+        assertThat(json).content().doesNotContain("\"unrecovered\"");
     }
 
     @Test
@@ -284,9 +287,10 @@ class CorrectedInputsTest {
         String shorter = text("longer-open-outage");
         Path longer =
                 Files.writeString(folder.resolve("longer.yaml"), shorter.replace("duration: 200s", "duration: 260s"));
-        assertThat(CommandAnswer.of(shorter, "diff", longer.toString()).text())
+        assertThat(CommandAnswer.of(shorter, "diff", longer.toString()).text().replaceAll("\\s+", " "))
                 .contains("differ in length")
-                .doesNotContain("is worse", "is better");
+                .containsPattern("\\(b\\) Neither run is shown to be better by more than 10 %\\."
+                        + " RTO \\(downtime\\): at least [\\d.]+ s in a, at least [\\d.]+ s in b\\. Result a b ");
     }
 
     @Test

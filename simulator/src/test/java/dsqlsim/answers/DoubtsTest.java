@@ -31,6 +31,8 @@ import tools.jackson.databind.ObjectMapper;
 /** A doubt withholds the passes that it could change, on every way to a verdict. The inputs are in the folder {@code doubts}. */
 @Tag("slow")
 class DoubtsTest {
+    private static final String UNCHECKED = "was not checked";
+
     private static final String SERIALIZABLE_DSQL = """
             dsqlsim: 1
             duration: 40s
@@ -145,7 +147,11 @@ class DoubtsTest {
         CommandAnswer stored = CommandAnswer.of(text, "run", "--repeat=2", "--out=" + folder.resolve("runs"));
 
         assertThat(sweep.status()).as(sweep.text()).isOne();
-        assertThat(sweep.text()).doesNotContain("UNKNOWN", "timers of");
+        assertThat(sweep.text())
+                .doesNotContain("UNKNOWN")
+                .containsOnlyOnce("because")
+                .containsPattern(
+                        "\nFAIL, because \\d+ of \\d+ seeds miss the RTO objective of crash-1 \\(with --seed -?\\d+\\)\\.\n\n");
         assertThat(stored.badge()).isEqualTo(PassStatus.FAIL);
     }
 
@@ -153,9 +159,9 @@ class DoubtsTest {
     void theGeneralObjectiveIsUncheckedOnlyIfNoFaultHasAnObjective() throws IOException {
         Dsqlsim inherited = Dsqlsim.yaml(text("lucky")).set("objectives", "{rpo: 0s, infrastructure: {rto: 5m}}");
 
-        assertThat(inherited.run().result().warnings()).noneMatch(each -> each.contains("was not checked"));
+        assertThat(inherited.run().result().warnings()).noneMatch(each -> each.contains(UNCHECKED));
         assertThat(inherited.set("faults", "[]").run().result().warnings())
-                .anyMatch(each -> each.startsWith("The general objective was not checked"));
+                .anyMatch(each -> each.startsWith("The general objective " + UNCHECKED));
     }
 
     @Test

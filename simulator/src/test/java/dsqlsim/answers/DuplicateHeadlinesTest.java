@@ -74,7 +74,7 @@ class DuplicateHeadlinesTest {
             assess  | --only zone --until matrix
             """)
     void theHeadlineNamesDuplicates(String command, String options) throws IOException {
-        assertThat(headline(SYSTEM.formatted("retry"), command, options)).contains(SENTENCE);
+        assertThat(headline(SYSTEM.formatted("retry"), command, options)).contains(SENTENCE, "duplicate");
     }
 
     @ParameterizedTest

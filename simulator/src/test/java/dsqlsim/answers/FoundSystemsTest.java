@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Systems on which a long campaign found a wrong answer. Each is a {@link StoredSystem}. */
 @Tag("slow")
 class FoundSystemsTest {
+    private static final String STALE_DNS = "stale DNS answers";
+
     @Test
     void aLongerRunEndsTheDoubtOfAShortOne() throws Exception {
         new LongerRunTest().checkStored("unfinished-restarts", "pending-alarm");
@@ -550,8 +552,10 @@ class FoundSystemsTest {
                                 "faults=[{at: 40s, slow: {role: query-processor, factor: x200}}]")
                         .text()
                         .replaceAll("\\s+", " "))
-                .contains("Connections needed: about 2 of 1", "The pool serves 30 clients")
-                .doesNotContain("needs 30");
+                .contains(
+                        "Connections needed: about 2 of 1",
+                        "connections.pool = 1). The pool serves 30 clients. Longest phase",
+                        "all in use. The pool serves 30 clients. Increase connections.pool.");
     }
 
     @Test
@@ -643,13 +647,13 @@ class FoundSystemsTest {
                 faults: [{at: 20s, region-outage: us-east-1}, {at: 21s, failover: {to: us-east-2, decision-time: 10s}}]
                 """;
         assertThat(CommandAnswer.of(scenario, "run", "--no-checks").text())
-                .contains("Clients follow stale DNS answers (aurora.dns-ttl = 12m)");
+                .contains("Clients follow " + STALE_DNS + " (aurora.dns-ttl = 12m)");
         assertThat(CommandAnswer.of(
                                 scenario, "run", "--no-checks", "--set", "faults+={at: 70s, region-outage: us-east-2}")
                         .text())
                 .as("without a working writer")
                 .contains("waiting for the fault to end")
-                .doesNotContain("stale DNS answers");
+                .doesNotContain(STALE_DNS);
     }
 
     private static CellMeasurement row(String name) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** One run says how often other seeds would give the other verdict. */
 @Tag("slow")
 class LuckyPassTest {
+    private static final String LUCKY = "lucky";
     private static final int SEEDS = 24;
 
     @ParameterizedTest
@@ -44,7 +45,7 @@ class LuckyPassTest {
                                 .filter(each -> each > 45)
                                 .count()
                         / 20.0;
-                assertThat(Gist.of(result)).contains(passes ? "This is no PASS" : "have been unlucky", "--repeat");
+                assertThat(Gist.of(result)).contains(passes ? "This is no PASS" : "have been un" + LUCKY, "--repeat");
             }
         }
         assertThat(predicted / finished).isCloseTo(missed / SEEDS, within(0.25));
@@ -55,6 +56,6 @@ class LuckyPassTest {
     void aVerdictThatNoTimerChangesIsNotQuestioned(String override) throws InvalidScenario {
         RunResult result = new GridCell(GridSystem.RDS, "zone-outage: eu-west-1a").run("duration=200s", override);
 
-        assertThat(Gist.of(result)).contains("unavailable for").doesNotContain("lucky");
+        assertThat(Gist.of(result)).contains("unavailable for").doesNotContain(LUCKY);
     }
 }

@@ -73,7 +73,10 @@ class NamedWaitTest implements AnswerProperty {
                 .run("router.connect-rate=2/s");
 
         assertThat(OutageCause.of(result, writes(result)).clause()).contains("eu-west-1 was evicted");
-        assertThat(result.warnings()).noneMatch(each -> each.contains("is up"));
+        assertThat(result.warnings())
+                .satisfiesExactly(
+                        each -> assertThat(each).contains("journal.peer-confirmation"),
+                        each -> assertThat(each).contains("'application'"));
     }
 
     @Override

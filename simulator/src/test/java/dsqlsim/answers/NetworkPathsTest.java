@@ -60,7 +60,8 @@ class NetworkPathsTest {
                 .isLessThan(20);
         assertThat(kept.result.warnings())
                 .anyMatch(each -> each.contains("application.zonal-shift"))
-                .noneMatch(each -> each.contains("detector"));
+                .allMatch(each ->
+                        each.contains("application.zonal-shift") || each.contains("connections.connect-timeout"));
         assertThat(rto(run(architecture, fault, HOSTED, "application.zonal-shift=30s")))
                 .isBetween(27.0, 41.0); // The last requests of the zone make four attempts of 2 s.
     }

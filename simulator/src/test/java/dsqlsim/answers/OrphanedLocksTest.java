@@ -123,7 +123,9 @@ class OrphanedLocksTest {
         assertThat(scripted("--set=duration=540s"))
                 .startsWith("FAIL")
                 .contains("the session of a dead client", "engine.keepalive = 360s")
-                .doesNotContain("at least");
+                .containsPattern("for [\\d.]+ s in total \\(longest: [\\d.]+ s\\)")
+                .containsPattern("RTO \\(downtime\\) [\\d.]+ s 100 s FAIL")
+                .containsPattern("lock, [\\d.]+ s of [\\d.]+ s\\. With engine.keepalive = 3m, the RTO is [\\d.]+ s\\.");
     }
 
     /** At 10 s, the client in the lost zone thinks with every seed. */

@@ -21,8 +21,8 @@ class QualifiedAnswersTest {
                 workload: [{name: app, arrivals: 20/s, timeout: 10s, transactions: {reads: 2, writes: 1}}]
                 faults: [{id: f, at: 10s, for: 40s, disk: {role: journal, slow: x200}}]
                 """))
-                .contains("No component is down", "shards lose their leaders")
-                .doesNotContain("remaining components");
+                .containsIgnoringWhitespaces(
+                        "Cause No component is down, but shards lose their leaders while the fault lasts. Longest phase");
     }
 
     /** About 600 requests meet the fault, so 1 % of them are 6. */

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 /** No range starts below a wait that its scenario states, and that all its runs had. */
 @Tag("slow")
 class RangeEndsTest implements AnswerProperty {
+    private static final String INCLUDES_OBJECTIVE = "includes the objective";
+
     private static final String DRILL = """
             dsqlsim: 1
             duration: 70s
@@ -98,14 +100,14 @@ class RangeEndsTest implements AnswerProperty {
     void aFailoverThatAlwaysStallsHasNoFastEndOfZero() throws Exception {
         assertThat(ranges(DRILL + "objectives: {rto: 0s}"))
                 .contains("ranges from 1 s or less to")
-                .doesNotContain("includes the objective", "decide");
+                .doesNotContain(INCLUDES_OBJECTIVE, "decide");
     }
 
     @Test
     void theSlowEndNamesItsOwnParameter() throws Exception {
         assertThat(ranges(DRILL.replace(", connections: {max-age: 0s}", "")
                         + "settings: {rds.multi-az-instance: on}\nobjectives: {rto: 20s}"))
-                .contains("(the slowest run has network.connection-timeout = 925s)", "which includes the objective");
+                .contains("(the slowest run has network.connection-timeout = 925s)", "which " + INCLUDES_OBJECTIVE);
     }
 
     private static String ranges(String scenario) throws Exception {

@@ -21,6 +21,7 @@ class RecordedFactsTest implements AnswerProperty {
     private static final String SINGLE = "dsql-single-region, regions: [us-east-1], shards: 1";
     private static final String PEERS = "dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2";
     private static final String WRITES = "arrivals: 20/s, transactions: {writes: 1}";
+    private static final String NO_QUORUM = "no quorum";
 
     private final Map<String, Integer> compared = new TreeMap<>();
 
@@ -66,7 +67,8 @@ class RecordedFactsTest implements AnswerProperty {
                 "faults: [{at: 2s, zone-outage: us-east-1b}]\nsettings: {journal.quorum: 3}"
             })
     void theTimelineAndTheCauseAgreeOnALostQuorum(String faults) throws Exception {
-        assertThat(screen(15, SINGLE, WRITES, faults)).contains("available: no quorum", "Longest phase: no quorum");
+        assertThat(screen(15, SINGLE, WRITES, faults))
+                .contains("available: " + NO_QUORUM, "Longest phase: " + NO_QUORUM);
     }
 
     @Test
@@ -74,7 +76,8 @@ class RecordedFactsTest implements AnswerProperty {
         String text =
                 "dsqlsim: 1\nduration: 25s\nworkload: [{name: app, arrivals: 10/s, transactions: {writes: 1}, timeout: 1s, routing: {failover: [us-east-2]}}]\n"
                         + "faults: [{at: 2s, for: 6s, partition: {isolate: [us-east-1]}}, {at: 12s, region-outage: us-east-2}]";
-        assertThat(CommandAnswer.of(text, "run").text().replaceAll("\\s+", " ")).contains("Longest phase: no quorum");
+        assertThat(CommandAnswer.of(text, "run").text().replaceAll("\\s+", " "))
+                .contains("Longest phase: " + NO_QUORUM);
     }
 
     @Test
@@ -95,7 +98,7 @@ class RecordedFactsTest implements AnswerProperty {
                                 SINGLE,
                                 WRITES,
                                 "faults: [{at: 2s, disk: {role: journal, zone: us-east-1c, lose: true}}, {at: 9s, zone-outage: us-east-1b}]"))
-                .doesNotContain("no quorum");
+                .doesNotContain(NO_QUORUM);
     }
 
     @Test
@@ -202,7 +205,7 @@ class RecordedFactsTest implements AnswerProperty {
                             + ", zone: us-east-1c}}, " + later);
             assertThat(screen(result))
                     .contains(
-                            "1 of 3 journal replicas is available: no quorum",
+                            "1 of 3 journal replicas is available: " + NO_QUORUM,
                             "app recovers after",
                             "The pictures omit states");
             assertThat(result.timeline().topology().states())

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 /** The title of a sweep gives the verdict, and then the figure that differs most. */
 @Tag("slow")
 class SweepTitleTest {
+    private static final String MEAN_LATENCY = "Mean commit latency of";
+
     private static final String SYSTEM = """
             dsqlsim: 1
             duration: 30s
@@ -26,14 +28,11 @@ class SweepTitleTest {
     void aWitnessChangesTheLatencyAfterTheLoss() throws IOException {
         assertThat(sweep("topology.witness=us-west-2,ca-central-1"))
                 .containsSubsequence(
-                        "Mean commit latency of east (us-east-2 down)",
-                        "(at ca-central-1) to",
-                        "(at us-west-2).",
-                        "RTO");
+                        MEAN_LATENCY + " east (us-east-2 down)", "(at ca-central-1) to", "(at us-west-2).", "RTO");
     }
 
     @Test
     void aDetectionTimeChangesTheDowntime() throws IOException {
-        assertThat(sweep("membership.detect=2s,6s")).contains("Shortest RTO").doesNotContain("Mean commit latency of");
+        assertThat(sweep("membership.detect=2s,6s")).contains("Shortest RTO").doesNotContain(MEAN_LATENCY);
     }
 }

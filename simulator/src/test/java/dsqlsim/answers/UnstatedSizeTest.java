@@ -16,6 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Without {@code engine.capacity}, a cost is a range, and it decides only what its whole range decides. */
 @Tag("slow")
 class UnstatedSizeTest {
+    private static final String RECOMMENDED = "Recommended:";
+
     private static String system(String architecture, int rate, String settings) {
         String regions = architecture.equals("active-active-lww") ? "us-east-1, us-east-2" : "us-east-1";
         return """
@@ -63,9 +65,9 @@ class UnstatedSizeTest {
         assertThat(compared("cost.row-size: 1KiB"))
                 .contains("dsql-single-region and aurora-multi-az pass", "costs overlap", "set engine.capacity")
                 .containsPattern("\\$1\\d\\d to \\$3,0\\d\\d")
-                .doesNotContain("Recommended:");
-        assertThat(compared("engine.capacity: 2")).contains("Recommended: dsql-single-region (the cheapest");
-        assertThat(compared("aurora.acu-range: 0.5..16")).contains("Recommended: aurora-multi-az (the cheapest");
+                .doesNotContain(RECOMMENDED);
+        assertThat(compared("engine.capacity: 2")).contains(RECOMMENDED + " dsql-single-region (the cheapest");
+        assertThat(compared("aurora.acu-range: 0.5..16")).contains(RECOMMENDED + " aurora-multi-az (the cheapest");
     }
 
     private static String compared(String setting) throws IOException {

@@ -145,7 +145,7 @@ class DesignReviewTest {
 
         Files.writeString(folder.resolve("slow.yaml"), SLOW);
         assertThat(assess(REVIEW)).isEqualTo(1);
-        assertThat(errors).doesNotContain("verdicts of");
+        assertThat(errors.lines()).hasSize(2).allMatch(each -> each.contains("(reused from "));
         assertThat(folder.resolve("out/review.json")).hasContent(first);
     }
 

@@ -63,6 +63,7 @@ class ExploreFolderTest {
     void aViolationOfAnotherModelKeepsItsFile() throws IOException {
         String options = "--bug no-conflict-check --threads 1";
         assertThat(explore(options)).as(printed).isEqualTo(3);
+        assertThat(printed).contains("shrinking");
         String findings = JsonKeys.read(file("result.json")).path("findings").toString();
         changeModel();
         assertThat(explore(options)).as(printed).isEqualTo(3);

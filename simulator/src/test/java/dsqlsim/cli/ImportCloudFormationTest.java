@@ -48,7 +48,11 @@ class ImportCloudFormationTest {
                         "backup.retention: 21d",
                         "backup.copy-to: us-east-2");
         assertThat(run.text()).contains("for: 120s", "connection-failure: {target: us-east-1, share: 100%}");
-        assertThat(run.messages()).doesNotContain("Finding");
+        assertThat(run.messages().lines())
+                .as("findings follow the counts")
+                .last()
+                .asString()
+                .startsWith("Read 9 resources: ");
     }
 
     @Test

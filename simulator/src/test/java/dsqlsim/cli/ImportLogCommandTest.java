@@ -241,7 +241,7 @@ class ImportLogCommandTest {
                         "key-types", "2 tables: run, task", "index-methods", "search service", "Mechanical")
                 .contains("synchronous-index (2), serial (1), index-methods (1)", "numeric(18,6)", "run.rate")
                 .containsPattern("release notes up to 20\\d\\d-")
-                .doesNotContain("Remove USING");
+                .containsPattern("1 table: run\n +DSQL has only ordered indexes\\..*search service\\.\n +Mechanical");
     }
 
     @Test

@@ -23,6 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** The fixtures are the output of the real Terraform; their folder has the sources. */
 @Tag("slow")
 class ImportTerraformTest {
+    private static final String INSTANCE_COUNT = "the number of instances";
+
     private static final List<String> PLANS = List.of(
             "shop",
             "dsql-for-each",
@@ -131,7 +133,7 @@ class ImportTerraformTest {
                         "aurora-global.db-rpo: 45s",
                         "aurora-global.write-forwarding: session",
                         "backup.point-in-time-window: 7d");
-        assertThat(run.text()).contains("the number of instances in us-east-1 is 2");
+        assertThat(run.text()).contains(INSTANCE_COUNT + " in us-east-1 is 2");
         assertThat(run(plan("aurora-global"), "--primary", "us-east-1").topology())
                 .isEqualTo("aurora-global us-east-1 eu-west-1");
     }
@@ -145,7 +147,7 @@ class ImportTerraformTest {
                 .contains("cost.aurora-io-price: 0", "backup.point-in-time-window: 1d");
         InfrastructureRun two = run(plan("aurora-two-regions"));
         assertThat(two.topology()).isEqualTo("aurora-global us-east-2 us-west-2");
-        assertThat(two.text()).doesNotContain("the number of instances");
+        assertThat(two.text()).doesNotContain(INSTANCE_COUNT);
     }
 
     @Test
@@ -284,6 +286,9 @@ class ImportTerraformTest {
     @Test
     @Tag("campaign")
     void everyMergeLoadsKeepsTheTransactionsAndCanBeRepeated() throws Exception {
+        assertThat(run(plan(PLANS.getFirst()), "--into", "region-loss").messages())
+                .contains("Changed:");
+
         Random random = new Random(1L + Campaign.firstSeed());
         for (int i : Campaign.seeds(Campaign.size(3, 150))) {
             String base = Library.NAMES.get(random.nextInt(Library.NAMES.size()));

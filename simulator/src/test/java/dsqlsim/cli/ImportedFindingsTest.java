@@ -61,7 +61,9 @@ class ImportedFindingsTest {
         for (InfrastructureRun run :
                 List.of(template(CLUSTER + POLICY), plan("aws_resiliencehub_resiliency_policy", values))) {
             assertThat(run.settings()).contains("zone: {rto: 90s, rpo: 0s}", "application: {rto: 90m, rpo: 15m}");
-            assertThat(run.messages()).doesNotContain("not simulated");
+            assertThat(run.messages())
+                    .contains("2 exact, 0 approximated", ": objectives\n", "(no-backup-plan)")
+                    .hasLineCount(5);
         }
     }
 

@@ -17,6 +17,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The import of the resources around a database: proxies, scaling, alarms, health checks and experiments. */
 class ImportedResourcesTest {
+    private static final String ASSUMED_REFERENCE = "assumed to mean";
+
     private static final String AURORA = """
             Resources:
               Db:
@@ -91,7 +93,7 @@ class ImportedResourcesTest {
                 """);
         assertThat(run.settings())
                 .contains("aurora.driver: assumed proxy", "aurora.proxy-wait: 25s", "aurora.readers: 3");
-        assertThat(run.messages()).doesNotContain("no-reader", "Other", "assumed to mean");
+        assertThat(run.messages()).doesNotContain("no-reader", "Other", ASSUMED_REFERENCE);
     }
 
     @Test
@@ -130,15 +132,16 @@ class ImportedResourcesTest {
                 """);
         InfrastructureRun assumed = aurora("", reader);
         assertThat(assumed.settings()).contains("aurora.readers: 1");
-        assertThat(assumed.messages()).contains("Reader@us-east-1: cluster_identifier is assumed to mean Db@us-east-1");
-        assertThat(assumed.text()).contains("is assumed to mean Db@us-east-1");
+        assertThat(assumed.messages())
+                .contains("Reader@us-east-1: cluster_identifier is " + ASSUMED_REFERENCE + " Db@us-east-1");
+        assertThat(assumed.text()).contains("is " + ASSUMED_REFERENCE + " Db@us-east-1");
         InfrastructureRun stated = aurora("", reader, "--value=Reader@us-east-1.cluster_identifier=Db@us-east-1");
         assertThat(stated.settings()).contains("aurora.readers: 1");
         assertThat(stated.scenario().caveats())
                 .hasSize(assumed.scenario().caveats().size() - 1);
         assertThat(InfrastructureRun.of("terraform", InfrastructureRun.fixture("terraform/dsql-for-each.json"))
                         .messages())
-                .contains("clusters is assumed to mean aws_dsql_cluster.");
+                .contains("clusters is " + ASSUMED_REFERENCE + " aws_dsql_cluster.");
     }
 
     @Test

@@ -60,7 +60,8 @@ class ImportedVerdictsTest {
 
         assertThatThrownBy(assessed::meetsObjectives)
                 .hasMessageContaining(step)
-                .hasMessageNotContaining("No tested change");
+                .hasMessageMatching(
+                        "the objectives are not met\nzone: The .* imported\\.(open|modelled)\\.\nagain: .*");
         assertThat(assessed.remedied()).isEmpty();
         assertThat(assessed.result().findings())
                 .isNotEmpty()

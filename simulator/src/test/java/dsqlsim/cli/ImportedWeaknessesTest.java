@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Infrastructure that would fail in a real outage must not import as if it were sound. */
 class ImportedWeaknessesTest {
+    private static final String APPLICATION_QUESTION = "Where does the application run";
     private static final String DSQL = resource("dsql_cluster.db", "'tags': {'a': 'b'}");
     private static final String PEERED = resource(
             "dsql_cluster.db",
@@ -122,7 +123,7 @@ class ImportedWeaknessesTest {
             throws IOException {
         InfrastructureRun run = application(check, ", 'desired_count': " + tasks);
         assertThat(run.settings()).contains("application: " + expected).doesNotContain("route53.checkers: 0");
-        assertThat(run.text()).doesNotContain("by: dns", "Where does the application run", "launch_type");
+        assertThat(run.text()).doesNotContain("by: dns", APPLICATION_QUESTION, "launch_type");
     }
 
     @Test
@@ -143,11 +144,11 @@ class ImportedWeaknessesTest {
                 .contains("application: {standby: us-east-2, capacity: 0%, switch: dns, scale-up: 4m}");
 
         Files.writeString(first, terraform(PEERED).text());
-        assertThat(InfrastructureRun.of(again).text()).containsOnlyOnce("# Where does the application run");
+        assertThat(InfrastructureRun.of(again).text()).containsOnlyOnce("# " + APPLICATION_QUESTION);
         terraform(PEERED, resource("lb.web", "'internal': false"));
         assertThat(InfrastructureRun.of(again).text())
                 .contains("application: {standby: none}")
-                .doesNotContain("Where does the application run");
+                .doesNotContain(APPLICATION_QUESTION);
     }
 
     @Test
@@ -363,7 +364,7 @@ class ImportedWeaknessesTest {
                 .contains("instance-price: assumed 1.216")
                 .doesNotContain("no price");
         assertThat(terraform(primary("db.m8gd.large", "17.4", "")).text())
-                .contains("instance-price: assumed 0.168", "family m7g");
+                .contains("instance-price: assumed 0.168", "no price", "family m7g");
         assertThat(terraform(primary("db.r7i.large", "17.4", "")).text())
                 .contains("instance-price: assumed 0.29", "family r5");
     }

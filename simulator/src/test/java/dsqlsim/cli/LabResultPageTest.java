@@ -106,7 +106,7 @@ class LabResultPageTest {
     void theStartPageListsEightScenariosAndSearchesAll() {
         open("");
         browser.until("!$('gallery').hidden");
-        assertThat(found(" ")).hasSize(8).contains("Zone loss", "Region partition");
+        assertThat(found(" ")).hasSize(8).contains("Zone loss", "Region loss", "Region partition");
         assertThat(found("TPC-b")).containsExactly("tpc-b");
         assertThat(found("postgres")).contains("Zone loss", "Manual failover");
         assertThat(found("RDS MySQL")).contains("Manual failover").doesNotContain("Region loss");

@@ -40,6 +40,9 @@ import picocli.CommandLine.Model.OptionSpec;
 /** An output replaces only an empty file, or one that dsqlsim wrote in the same format. In a command, {@code @} is the test's folder. */
 @Tag("slow")
 class OutputRuleTest {
+    private static final String OVERWRITTEN = "would be overwritten";
+    private static final String EXISTS = "already exists";
+
     /** The options that name a file and only read it. Every other option that names a file must follow the rule. */
     private static final String READING = "--(baseline|merge|workload|schema|file|parameters|measured)";
 
@@ -110,7 +113,7 @@ class OutputRuleTest {
                         .isEqualTo(2);
                 assertThat(printed.toString())
                         .as(words + name)
-                        .containsPattern("mine.json (would be overwritten|already exists)");
+                        .containsPattern("mine.json (" + OVERWRITTEN + "|" + EXISTS + ")");
                 tried.add(words + name);
             }
         }
@@ -154,7 +157,7 @@ class OutputRuleTest {
         Map<Path, String> first = snapshot();
         assertThat(first).as("%s", printed).hasSizeGreaterThan(inputs);
         assertThat(run(command)).as("%s", printed).isEqualTo(status);
-        assertThat(printed.toString()).doesNotContain("would be overwritten", "already exists");
+        assertThat(printed.toString()).doesNotContain(OVERWRITTEN, EXISTS);
         assertThat(snapshot()).containsOnlyKeys(first.keySet());
     }
 
@@ -255,7 +258,7 @@ class OutputRuleTest {
             sparse.setLength(3L << 30);
         }
         assertThat(run("run @tiny.yaml --json @huge")).isEqualTo(2);
-        assertThat(printed.toString()).contains("huge would be overwritten");
+        assertThat(printed.toString()).contains("huge " + OVERWRITTEN);
     }
 
     @Test

@@ -104,7 +104,12 @@ class StageProgressTest {
                 String[] words = row.strip().split(" +", -1);
                 assertThat(each.out).containsPattern("(?im)^ *" + words[0] + "[a-z ]* " + words[1]);
             }
-            assertThat(err).doesNotContain(" left");
+            assertThat(each.err)
+                    .as("progress without an estimate of time")
+                    .filteredOn(line -> line.matches("\\S.*: (\\d+ of \\d+|in progress).*"))
+                    .isNotEmpty()
+                    .allMatch(
+                            line -> line.matches(".*: (\\d+ of \\d+ \\w+|in progress)( \\([\\d,]+ runs? so far\\))?"));
         }
     }
 

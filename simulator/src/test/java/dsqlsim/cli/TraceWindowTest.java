@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The window of a trace without {@code --from}. */
 @Tag("slow")
 class TraceWindowTest {
-    private static final Pattern WINDOW = Pattern.compile("the trace covers (\\S+) s to (\\S+) s");
+    private static final String COVERS = "covers";
+    private static final Pattern WINDOW = Pattern.compile("the trace " + COVERS + " (\\S+) s to (\\S+) s");
 
     @TempDir
     Path folder;
@@ -31,7 +32,7 @@ class TraceWindowTest {
         assertThat(window.group(2)).isEqualTo("20.1");
 
         assertThat(run(20, "stated.txt", "--from", window.group(1), "--to", "20.1s"))
-                .doesNotContain("covers");
+                .doesNotContain(COVERS);
         assertThat(Files.mismatch(folder.resolve("moved.txt"), folder.resolve("stated.txt")))
                 .isEqualTo(-1);
     }

@@ -49,7 +49,7 @@ class UnusedSettingsTest {
                 .containsOnlyOnce("has no effect");
         assertThat(printed("check", file, "--set=rds.multi-az-instance=on"))
                 .contains(": ok ")
-                .doesNotContain("warning");
+                .hasLineCount(1);
     }
 
     @Test

@@ -38,7 +38,10 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 @net.jqwik.api.Tag("slow")
 @Isolated
 class KeptCounterexampleTest {
-    private static final Pattern KEEP = Pattern.compile("keep: mkdir -p '?(.+?)'? && cp '?(.+?yaml)'? '?(.+yaml)");
+    private static final String NO_LONGER_FITS = "no longer fits";
+    private static final String KEEP_LABEL = "keep: ";
+    private static final Pattern KEEP =
+            Pattern.compile(KEEP_LABEL + "mkdir -p '?(.+?)'? && cp '?(.+?yaml)'? '?(.+yaml)");
 
     /** A commit waits for a lost standby, so the client times out and sends it again. Both take effect. */
     private static final String PAYS_TWICE = """
@@ -151,7 +154,7 @@ class KeptCounterexampleTest {
         assertThat(undone.text().replaceAll("\\s+", " "))
                 .startsWith("FAIL")
                 .contains("1 of 1 kept counterexample failed. 2 of 2 generated failures met")
-                .doesNotContain("keep: ");
+                .doesNotContain(KEEP_LABEL);
     }
 
     @Test
@@ -230,10 +233,11 @@ class KeptCounterexampleTest {
         keep("old.yaml", file);
         CommandAnswer answer = explore(FIXED, "migration");
         assertThat(answer.status()).isOne();
-        assertThat(answer.text().replaceAll("\\s+", " ")).contains("old.yaml no longer fits the system", reason);
+        assertThat(answer.text().replaceAll("\\s+", " "))
+                .contains("old.yaml " + NO_LONGER_FITS + " the system", reason);
         assertThatThrownBy(() -> property(folder.resolve("mine.yaml"), "migration"))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContainingAll("old.yaml no longer fits the system", reason);
+                .hasMessageContainingAll("old.yaml " + NO_LONGER_FITS + " the system", reason);
     }
 
     @Test
@@ -272,7 +276,7 @@ class KeptCounterexampleTest {
         }
         assertThatThrownBy(firstFailure().run()::meetsObjectives)
                 .hasMessageContaining("kept counterexample")
-                .hasMessageNotContaining("no longer fits");
+                .hasMessageNotContaining(NO_LONGER_FITS);
     }
 
     @Test

@@ -32,7 +32,7 @@ class LabPlannedChangeTest {
 
         assertThat(run.get("sure").asString())
                 .contains("no assumed parameter changes it")
-                .doesNotContain("from 0 s");
+                .containsPattern("ranges from 5\\d[.\\d]* s to ");
     }
 
     @Test

@@ -108,7 +108,8 @@ class HtmlReportTest {
     void aRunWithoutAnythingIsAPageToo() {
         assertThat(HtmlReport.render(Sample.empty()))
                 .contains("No objective or expectation applies")
-                .doesNotContain("Workloads", "Expectations");
+                .containsOnlyOnce("<section ")
+                .contains("<section id=\"part-method\"");
     }
 
     @Test

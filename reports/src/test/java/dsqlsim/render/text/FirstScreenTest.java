@@ -152,8 +152,7 @@ class FirstScreenTest {
         assertThat(gist(outage("write", 20.3, downtime(8, 160, 1, 0, List.of()))))
                 .contains("8 times", "160 s in total", "longest: 20.3 s");
         assertThat(gist(outage("write", 120.0, downtime(1, 120, 0.35, 14, List.of()))))
-                .contains("stalled for 120 s")
-                .doesNotContain("hung");
+                .isEqualTo("35 % of writes in us-east-1 (workload payments) stalled for 120 s. No data was lost.");
         assertThat(gist(outage("write", 60.0, downtime(1, 60, 1, 0, List.of("crash")))))
                 .contains("shared between the faults zone-fault and crash");
     }

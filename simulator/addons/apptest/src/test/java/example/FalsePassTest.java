@@ -12,6 +12,7 @@ import dsqlsim.apptest.FaultType;
 import dsqlsim.apptest.MustCover;
 import dsqlsim.apptest.SimulatedApp;
 import dsqlsim.apptest.Situation;
+import dsqlsim.vocabulary.Warning;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -25,6 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The search finds bugs in start code, races with slow timers, and swallowed refusals. The nested class fails on purpose. */
 @Tag("slow")
 class FalsePassTest {
+    private static final String MET_TIMERS = "met timers";
+
     @SuppressWarnings("FutureReturnValueIgnored") // Timers end with their instance.
     static class Programs {
         private static final String ONE_PAYMENT = "select count(*) <= 1 from payment";
@@ -246,24 +249,27 @@ class FalsePassTest {
     @ParameterizedTest
     @ValueSource(strings = {"paysAtEachStart", "replicasSeedTogether"})
     void findsBugsInStartCode(String method) {
-        assertThat(outcome(method))
-                .contains("'one payment' is violated", ",cold-start")
-                .doesNotContain("Warning");
+        String outcome = outcome(method);
+
+        assertThat(outcome).contains("'one payment' is violated", ",cold-start");
+        assertThat(outcome.lines()).noneMatch(Warning::isSentence);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"meetsASlowTimer", "meetsATimerThatWaitsForOldRows", "meetsASleepingLoop", "replaysAMeeting"})
     void findsRacesWithTimers(String method) {
-        assertThat(outcome(method))
-                .contains("'a ticket of an expired hold' is violated", ",late-start@", "@DsqlTest(replay = \"")
-                .doesNotContain("Warning");
+        String outcome = outcome(method);
+
+        assertThat(outcome)
+                .contains("'a ticket of an expired hold' is violated", ",late-start@", "@DsqlTest(replay = \"");
+        assertThat(outcome.lines()).noneMatch(Warning::isSentence);
     }
 
     @Test
     void aPassSaysWhetherRequestsMetTimers() {
-        assertThat(outcome("locksTheHold")).contains("passed 5 runs", "Requests met timers in 1 of 1 orders");
-        assertThat(outcome("staysOnTime")).contains("passed 3 runs").doesNotContain("met timers");
+        assertThat(outcome("locksTheHold")).contains("passed 5 runs", "Requests " + MET_TIMERS + " in 1 of 1 orders");
+        assertThat(outcome("staysOnTime")).contains("passed 3 runs").doesNotContain(MET_TIMERS);
     }
 
     @Test

@@ -13,6 +13,7 @@ import dsqlsim.apptest.MustCover;
 import dsqlsim.apptest.SimulatedApp;
 import dsqlsim.apptest.Situation;
 import dsqlsim.testing.Campaign;
+import dsqlsim.vocabulary.Warning;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.sql.Connection;
@@ -231,7 +232,7 @@ class SearchTest {
         assertThat(failures.get("paysTwice"))
                 .hasMessageContainingAll(
                         "'paid twice' is violated", "FAULT", "was committed", "#paysTwice' -Ddsqlsim.replay=")
-                .hasMessageNotContaining("Warning");
+                .satisfies(each -> assertThat(each.getMessage().lines()).noneMatch(Warning::isSentence));
         assertThat(((AppFailure) failures.get("paysTwice")).plan().faults()).hasSize(1);
         assertThat(failures.get("failsAtTheEnd")).hasMessageContainingAll("after run()", "59", "lose-reply");
         assertThat(failures.get("uncovered")).hasMessageContaining("must cover [UNKNOWN_COMMITTED]");
@@ -254,7 +255,7 @@ class SearchTest {
                 .containsOnlyKeys("ignoresAnErrorInTheMiddle", "ignoresALateError", "failsOnlyInItsErrorHandler");
         assertThat(failures.get("ignoresAnErrorInTheMiddle"))
                 .hasMessageEndingWith(",conflict@7")
-                .hasMessageNotContaining("Warning");
+                .satisfies(each -> assertThat(each.getMessage().lines()).noneMatch(Warning::isSentence));
         assertThat(failures.get("ignoresALateError")).hasMessageContaining(",conflict@18");
         assertThat(failures.get("failsOnlyInItsErrorHandler")).hasMessageEndingWith(",conflict@1,conflict@2");
         assertThat(printed.toString(UTF_8))

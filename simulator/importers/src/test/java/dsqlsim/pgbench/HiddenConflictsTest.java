@@ -16,6 +16,7 @@ class HiddenConflictsTest {
     private static final String UPDATE = "UPDATE account SET balance = 0 WHERE id = ";
     private static final String DELETE = "DELETE FROM \"Item\" WHERE sku = 'a'";
     private static final String CONFLICT = "ERROR:  could not serialize access due to concurrent update";
+    private static final String BATCHES = "batches";
 
     /** Imports transactions of one statement and an insert. Each {@code #} is one of 6 keys, and each {@code @} is one of two spellings. */
     private static LogImport repeated(String sql) {
@@ -143,7 +144,7 @@ class HiddenConflictsTest {
                 List.of(List.of(timed + UPDATE + 1, timed + DELETE), List.of(CONFLICT + "\nSTATEMENT:  " + UPDATE + 1));
         LogImport numbered = session("3/# ", batches);
         assertThat(numbered.incompleteness()).isEmpty();
-        assertThat(numbered.report().warnings()).noneMatch(each -> each.contains("batches"));
+        assertThat(numbered.report().warnings()).noneMatch(each -> each.contains(BATCHES));
         assertThat(numbered.report().types())
                 .extracting(LoggedType::name, LoggedType::attempts, LoggedType::abortRate)
                 .containsExactly(tuple("update-account-Item", 40L, 0.5));
@@ -152,7 +153,8 @@ class HiddenConflictsTest {
         for (String prefix : List.of("", "worker 1/4 ")) {
             LogReport report = session(prefix, batches).report();
             assertThat(report.attempts()).isEqualTo(60);
-            assertThat(report.warnings()).anyMatch(each -> each.matches("20 statements in autocommit mode.*batches.*"));
+            assertThat(report.warnings())
+                    .anyMatch(each -> each.matches("20 statements in autocommit mode.*" + BATCHES + ".*"));
         }
     }
 
@@ -174,10 +176,9 @@ class HiddenConflictsTest {
         assertThat(undecided.report().warnings()).anyMatch(each -> each.contains("If it is 'mod'"));
 
         for (String other : List.of("LOG:  statement: SELECT 1", "LOG:  duration: 0.1 ms  statement: SELECT 1")) {
-            assertThat(session("3/# ", List.of(List.of(update), List.of(other)))
-                            .report()
-                            .warnings())
-                    .noneMatch(each -> each.contains("'mod'") || each.contains("incomplete"));
+            LogImport complete = session("3/# ", List.of(List.of(update), List.of(other)));
+            assertThat(complete.incompleteness()).isEmpty();
+            assertThat(complete.report().warnings()).noneMatch(each -> each.contains("'mod'"));
         }
     }
 }

@@ -309,9 +309,12 @@ class MigrationReportTest {
             assertThat(type.abortRate()).isGreaterThan(0.04);
             assertThat(simulated.get(type.transaction())).isCloseTo(type.abortRate(), within(0.03));
         });
-        assertThat(imported.scenario("out", null, true))
-                .containsOnlyOnce("burst: ")
-                .doesNotContain("unreliable");
+        assertThat(imported.scenario("out", null, true)).containsOnlyOnce("burst: ");
+        assertThat(imported.report().warnings())
+                .satisfiesExactly(
+                        each -> assertThat(each).contains("read-committed"),
+                        each -> assertThat(each).contains("account(id)"),
+                        each -> assertThat(each).contains("Item(sku)"));
     }
 
     @Test

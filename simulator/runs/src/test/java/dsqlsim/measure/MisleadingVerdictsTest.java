@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 
 /** Scenarios in which one sample, or one fault on its own, suggests the wrong verdict or advice. */
 class MisleadingVerdictsTest {
+    private static final String NEW_MACHINE = "a new machine is ready";
+
     private static final String BASE = """
             dsqlsim: 1
             duration: 100s
@@ -271,9 +273,9 @@ class MisleadingVerdictsTest {
 
         assertThat(new String(ReportFormat.HTML.bytes(blocked), StandardCharsets.UTF_8))
                 .contains("no recovery step is pending", "no second region")
-                .doesNotContain("a new machine is ready");
+                .doesNotContain(NEW_MACHINE);
         assertThat(new String(ReportFormat.HTML.bytes(rebuilding), StandardCharsets.UTF_8))
-                .contains("pending when the run ends: a new machine is ready");
+                .contains("pending when the run ends: " + NEW_MACHINE);
     }
 
     @Test

@@ -48,7 +48,9 @@ class RestoreTest {
         assertThat(run.connectedAt).filteredOn(at -> at > 45 && at < 47).hasSizeGreaterThanOrEqualTo(2);
         assertThat(run.result.workloads().get(0).errors())
                 .anyMatch(each -> "42P01".equals(each.sqlstate()) && each.attempts() == each.transactions());
-        assertThat(Gist.of(run.result)).doesNotContain("unknown");
+        assertThat(Gist.of(run.result))
+                .matches(
+                        "\\d+ acknowledged commits were lost\\. Writes in us-east-1 \\(workload checkout\\) were unavailable for [\\d.]+ s\\.");
     }
 
     /** Backups start every 8 s. The cluster is idle from about 9 s until 36 s. */

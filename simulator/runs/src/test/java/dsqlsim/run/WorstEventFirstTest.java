@@ -2,6 +2,7 @@ package dsqlsim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.measure.StateColumn;
 import dsqlsim.render.narrative.ServiceScope;
 import dsqlsim.render.page.RunReport;
 import dsqlsim.render.summary.Gist;
@@ -156,7 +157,7 @@ class WorstEventFirstTest {
     void anIncidentPrecedesALoadThatFailsALittleWithoutIt() throws InvalidScenario {
         assertThat(Gist.of(run(SALE)))
                 .containsSubsequence("Service continued, but", "The load fails without any fault")
-                .doesNotContain("in the objective");
+                .endsWith("must be served. Spread the writes over more rows. No data was lost.");
     }
 
     @Test
@@ -190,10 +191,21 @@ class WorstEventFirstTest {
                 .filteredOn(each -> each.service() == IntervalService.DEGRADED && each.from() >= 10)
                 .extracting(WorkloadInterval::from)
                 .contains(18.0, 26.0);
-        assertThat(TerminalReport.render(RunReport.brief(result, List.of()), false, 200))
+        String screen = TerminalReport.render(RunReport.brief(result, List.of()), false, 200);
+        assertThat(StateColumn.of(screen))
+                .containsExactlyInAnyOrder(
+                        "before the faults",
+                        "with load change",
+                        "load change + clock fault",
+                        "degraded, with load change",
+                        "degraded, load change + clock fault",
+                        "settling",
+                        "after the repair");
+        assertThat(screen)
                 .containsPattern("18 s to 26 s +degraded, load change \\+ clock fault .* [\\d.]+/s")
                 .containsPattern("Commit mean +[\\d.]+ ms -> [45]\\d(\\.\\d)? ms")
-                .doesNotContain("still degraded")
+                .containsPattern("buy recovers after [\\d.]+ s of degraded service")
+                .containsPattern("(?m)^ *Abort rate .* -> degraded, load change \\+ clock fault$")
                 .doesNotContainPattern("(?m)(^\\d.* s  +[a-z][^\\d\\n]* -\\n){3}");
     }
 

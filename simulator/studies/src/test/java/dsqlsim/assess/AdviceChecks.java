@@ -23,6 +23,10 @@ import java.util.List;
 
 /** Checks the findings and options of an assessment against its matrix, and against a new assessment of its recommendation. */
 public final class AdviceChecks {
+
+    /** The name of the fact that gives the time until users move to a standby application. */
+    public static final String SWITCH_TIME = "time to switch traffic";
+
     private AdviceChecks() {}
 
     public static AssessmentResult check(String text, List<String> rows) {
@@ -74,8 +78,8 @@ public final class AdviceChecks {
             assertThat(result.margins()).noneMatch(each -> each.parameter().equals("compare.decision-time"));
         }
         assertThat(result.own().facts())
-                .noneMatch(each -> each.name().equals("time to switch traffic")
-                        && each.failures().contains("zone"));
+                .noneMatch(each ->
+                        each.name().equals(SWITCH_TIME) && each.failures().contains("zone"));
 
         return result;
     }

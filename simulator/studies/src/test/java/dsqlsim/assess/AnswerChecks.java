@@ -11,6 +11,10 @@ import java.util.List;
 
 /** Checks that an assessment gives one short answer. */
 public final class AnswerChecks {
+
+    /** Starts the summary of an option that changes the database. */
+    public static final String MIGRATE = "Migrate";
+
     private AnswerChecks() {}
 
     public static void check(AssessmentResult result) {
@@ -45,8 +49,8 @@ public final class AnswerChecks {
         }
         if (result.advice().options().stream()
                 .anyMatch(each -> each.changed().verdict() != Verdict.MISSED
-                        && each.summary().stream().noneMatch(change -> change.startsWith("Migrate")))) {
-            assertThat(markdown + terminal).as("the present database passes").doesNotContainIgnoringCase("migrate");
+                        && each.summary().stream().noneMatch(change -> change.startsWith(MIGRATE)))) {
+            assertThat(markdown + terminal).as("the present database passes").doesNotContainIgnoringCase(MIGRATE);
         }
     }
 

@@ -153,7 +153,9 @@ class PastedFixTest {
         assertThat(terminal(result).replaceAll("\\s+", " "))
                 .contains("routing: {failover: [us-east-2]}")
                 .containsOnlyOnce("application: external")
-                .doesNotContain("No tested change");
+                .contains(
+                        "objective: RTO 10 s). With the fix, the database met them in a first test, but a pass needs the key 'application'. This assessment",
+                        "Fix: Give the clients a failover endpoint in another region. # Replace");
     }
 
     private static String terminal(AssessmentResult result) {

@@ -1,6 +1,7 @@
 package dsqlsim.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsqlsim.fault.Fault;
 import dsqlsim.refit.OperatorPolicy;
@@ -8,6 +9,7 @@ import dsqlsim.refit.Port;
 import dsqlsim.scenario.Architectures;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.Library;
+import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.workload.RetrySpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.List;
@@ -301,11 +303,15 @@ class PortTest {
     @Test
     @Tag("slow")
     void everyBundledScenarioMovesWithoutASilentLoss() {
+        String[] syntaxErrors = {"unknown", "expected"};
+        assertThatThrownBy(() -> ScenarioReader.read("a.yaml", "dsqlsim: 1\nduration: []\nnosuch: 1\n", List.of()))
+                .hasMessageContainingAll(syntaxErrors);
+
         for (String name : Library.NAMES) {
             Scenario original = Tiny.read(Library.bundled(name));
             for (Port port : Port.all(original).subList(1, Architectures.all().size())) {
                 if (!port.fits()) {
-                    assertThat(port.reason()).as(name).doesNotContain("unknown", "expected");
+                    assertThat(port.reason()).as(name).doesNotContain(syntaxErrors);
                     continue;
                 }
                 List<String> written =

@@ -48,8 +48,12 @@ class FailuresOfTest {
         assertThatThrownBy(() -> smaller.value().run().hasNoViolation().meetsObjectives())
                 .cause()
                 .hasMessageContainingAll("no standby takes its users", "Objective missed", "4 of 4 other seeds")
-                .hasMessageContaining("has no effect")
-                .hasMessageNotContainingAny("first-fault", "was not checked", "explored.yaml")
+                .hasMessageNotContainingAny("first-fault", "explored.yaml")
+                .satisfies(error -> assertThat(error.getMessage().lines())
+                        .filteredOn(each -> each.startsWith("warning"))
+                        .singleElement()
+                        .asString()
+                        .contains("application.accelerator-delay has no effect"))
                 .satisfies(error -> commandsWork(error.getMessage()));
 
         assertThat(Dsqlsim.yaml(smaller.value().toString()).read().durationNanos())

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 
 /** The pictures of simulated failovers, and the noise that a page leaves out. */
 class FailoverPageTest {
+    private static final String PENDING = "pending";
+
     private static final String DSQL =
             "dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2, shards: 2";
 
@@ -50,7 +52,9 @@ class FailoverPageTest {
         assertThat(scenes.get(2)).contains("us-east-2 down", "place evicted");
         assertThat(scenes.get(3)).contains("waits for the witness");
         assertThat(timeline(page)).containsSubsequence("is evicted", "membership.detect", "elect", "recovers");
-        assertThat(page).doesNotContain(">Contention<", "Hottest rows", "loses to", "largest share");
+        assertThat(page)
+                .contains("<span id=\"contention\">")
+                .doesNotContain("id=\"hottest-rows\"", "loses to", "largest share");
         assertThat(page.split("<section ", -1)).hasSize(1 + 10);
         for (String anchor : List.of(
                 "answer",
@@ -81,9 +85,9 @@ class FailoverPageTest {
         assertThat(whole.get(2)).contains("After the repair").doesNotContain("link cut", "place evicted");
         assertThat(timeline(page))
                 .containsSubsequence("is evicted", "recovers", "fault ends", "is readmitted")
-                .doesNotContain("pending");
+                .doesNotContain(PENDING);
         assertThat(timeline(page(35, DSQL, "arrivals: 10/s", fault)))
-                .contains("pending when the run ends: us-east-2 is readmitted (due by");
+                .contains(PENDING + " when the run ends: us-east-2 is readmitted (due by");
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dsqlsim.cli.Driller.DrillException;
 import dsqlsim.cli.Driller.DrillRequest;
 import dsqlsim.cli.Driller.FaultCommand;
+import dsqlsim.render.narrative.DataLoss;
 import dsqlsim.render.page.HtmlReport;
 import dsqlsim.render.page.RunReport;
 import dsqlsim.render.text.MarkdownReport;
@@ -156,8 +157,10 @@ class PostgresDrillTest {
         assertThat(result.metrics().get("lost")).isNull();
         assertThat(result.warnings()).anyMatch(each -> each.contains("Run: DROP TABLE IF EXISTS dsqlsim"));
         assertThat(MarkdownReport.render(RunReport.of(result, List.of())))
-                .contains("The data loss is unknown")
-                .doesNotContain("No data was lost", "0 commits lost");
+                .contains("The data loss is unknown, because the writes could not be read back.")
+                .containsPattern(
+                        "\\| RPO \\(data loss\\) \\| \\*\\*unknown\\*\\* \\|.*\\| the writes could not be read back");
+        assertThat(DataLoss.of(result, result.faults()).unaudited()).isTrue();
     }
 
     /** The count of marks on both servers is taken while the primary refuses writes, so no commit is in flight. */

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.ObjectArrays;
 import dsqlsim.serve.postgres.RunDirectory;
 import dsqlsim.testing.Campaign;
+import dsqlsim.vocabulary.Warning;
+import dsqlsim.vocabulary.WarningKind;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
@@ -26,6 +28,7 @@ import tools.jackson.databind.ObjectMapper;
 @Tag("slow")
 class KeptClustersTest {
     private static final String ITEMS = "select string_agg(id::text, ' ' order by id) from item";
+    private static final String WARNING = new Warning(WarningKind.SERVER_CONDITION, "").line();
 
     @TempDir
     Path folder;
@@ -177,7 +180,7 @@ class KeptClustersTest {
         try (ServeProcess server = new ServeProcess(folder, flags);
                 Connection one = connect(server, "one");
                 Connection two = connect(server, "two")) {
-            assertThat(server.output()).contains("--init is skipped").doesNotContain("missing");
+            assertThat(server.output()).contains("--init is skipped").doesNotContain(WARNING);
             assertThat(sql(one, ITEMS)).isEqualTo("1 2");
             assertThat(sql(one, "create role clerk")).isEqualTo("42710");
             assertThat(sql(two, ITEMS)).isEqualTo("1 2 3");
@@ -198,7 +201,7 @@ class KeptClustersTest {
         try (ServeProcess server = new ServeProcess(Campaign.isFull(), folder, flags);
                 Connection one = connect(server, "one");
                 Connection two = connect(server, "two")) {
-            assertThat(server.output()).doesNotContain("missing");
+            assertThat(server.output()).doesNotContain(WARNING);
             assertThat(sql(two, ITEMS)).isEqualTo("1");
             assertThat(sql(one, ITEMS)).isEqualTo("1 2 3");
         }

@@ -146,7 +146,7 @@ class PlantedFlawsTest {
         assertThat(result.recommendation().changes()).singleElement().asString().contains("third region");
         assertThat(result.recommendation().system().cost())
                 .isCloseTo(result.own().cost(), within(1.0));
-        assertThat(AssessmentReport.brief(result.cells().get(0))).doesNotContain("database back");
+        assertThat(AssessmentReport.brief(result.cells().get(0))).isEqualTo("down until the repair");
     }
 
     @Test
@@ -164,7 +164,8 @@ class PlantedFlawsTest {
 
         assertThat(AssessmentReport.markdown(result))
                 .contains("on RDS Multi-AZ", "**met:** " + back.replace("back in ", ""), "$230.00 for storage")
-                .doesNotContainPattern("fixes it[^;|]*; back in \\d")
+                .containsOnlyOnce("fixes it")
+                .contains("| fixes it in a first test |")
                 .doesNotContain("no reader");
     }
 

@@ -2,6 +2,7 @@ package dsqlsim.assess.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.assess.AdviceChecks;
 import dsqlsim.assess.advice.Assessments;
 import dsqlsim.compare.DesignComparison;
 import dsqlsim.compare.DesignComparison.Depth;
@@ -147,7 +148,7 @@ class HiddenMissesTest {
                 .at(Depth.HEADLINE);
         Comparison compared = comparison.ranged(comparison.run(1, null), 1);
 
-        assertThat(assumed).contains("time to switch traffic");
+        assertThat(assumed).contains(AdviceChecks.SWITCH_TIME);
         assertThat(compared.worst().get(0).range().high()).isGreaterThan(3600);
         assertThat(compared.warnings()).noneMatch(each -> each.contains(SCOPE));
     }

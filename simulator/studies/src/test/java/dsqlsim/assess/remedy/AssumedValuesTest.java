@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.alternative.aurora.Aurora;
 import dsqlsim.architecture.Architecture;
+import dsqlsim.assess.AnswerChecks;
 import dsqlsim.assess.AssessmentListener;
 import dsqlsim.assess.Assessor;
 import dsqlsim.assess.advice.Assessments;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.Test;
 
 /** A guess never counts as the user's fact. */
 class AssumedValuesTest {
+    private static final String ASSUMED_WAITS = "assumed waits";
+
     private static final String RDS = """
             dsqlsim: 1
             duration: 60s
@@ -115,7 +118,8 @@ class AssumedValuesTest {
                 .filteredOn(each -> "rds.promotion-time".equals(each.parameter()))
                 .singleElement()
                 .returns(false, DecidingFact::stated);
-        assertThat(result.advice().options()).anyMatch(each -> each.summary().contains("Migrate from RDS to Aurora"));
+        assertThat(result.advice().options())
+                .anyMatch(each -> each.summary().contains(AnswerChecks.MIGRATE + " from RDS to Aurora"));
     }
 
     @Test
@@ -130,8 +134,8 @@ class AssumedValuesTest {
 
     @Test
     void aRunWithoutRangesSaysThatAnAssumptionMayDecideItsMiss() {
-        assertThat(headlineOfCrash("seed=1")).contains("misses by less than its assumed waits", "dsqlsim drill");
-        assertThat(headlineOfCrash("rds.promotion-time=80s")).doesNotContain("assumed waits");
+        assertThat(headlineOfCrash("seed=1")).contains("misses by less than its " + ASSUMED_WAITS, "dsqlsim drill");
+        assertThat(headlineOfCrash("rds.promotion-time=80s")).doesNotContain(ASSUMED_WAITS);
     }
 
     private static String headlineOfCrash(String override) {

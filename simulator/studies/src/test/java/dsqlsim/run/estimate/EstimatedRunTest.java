@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class EstimatedRunTest {
     private static final String BUDGET = "measure.estimate-budget=";
+    private static final String KEEP_FAILING = "keep failing";
     private static final String SYSTEM = """
             dsqlsim: 1
             duration: 30s
@@ -243,7 +244,7 @@ class EstimatedRunTest {
                 "duration=2h",
                 "workload=[{name: a, region: us-east-1, " + load + ", {name: b, region: us-east-2, " + load + "]");
 
-        assertThat(RunSize.ofEstimate(scenario).getValue()).contains("keep failing after a fault");
+        assertThat(RunSize.ofEstimate(scenario).getValue()).contains(KEEP_FAILING + " after a fault");
     }
 
     @Test
@@ -256,7 +257,7 @@ class EstimatedRunTest {
                     "workload=[{name: a, arrivals: 20/s, timeout: 1s, transactions: {writes: 1}}, {name: b, arrivals: 0.2/s, timeout: 1s, transactions: {writes: 1}}]",
                     "faults=[{at: 1m, for: 3m, " + fault + "}]");
 
-            assertThat(RunSize.ofEstimate(scenario).getValue()).doesNotContain("keep failing");
+            assertThat(RunSize.ofEstimate(scenario).getValue()).doesNotContain(KEEP_FAILING);
         }
     }
 
