@@ -28,7 +28,6 @@ import tools.jackson.databind.ObjectMapper;
 @Tag("slow")
 class KeptClustersTest {
     private static final String ITEMS = "select string_agg(id::text, ' ' order by id) from item";
-    private static final String WARNING = new Warning(WarningKind.SERVER_CONDITION, "").line();
 
     @TempDir
     Path folder;
@@ -180,7 +179,8 @@ class KeptClustersTest {
         try (ServeProcess server = new ServeProcess(folder, flags);
                 Connection one = connect(server, "one");
                 Connection two = connect(server, "two")) {
-            assertThat(server.output()).contains("--init is skipped").doesNotContain(WARNING);
+            assertThat(server.output()).contains("--init is skipped");
+            assertStartedWithoutWarning(server);
             assertThat(sql(one, ITEMS)).isEqualTo("1 2");
             assertThat(sql(one, "create role clerk")).isEqualTo("42710");
             assertThat(sql(two, ITEMS)).isEqualTo("1 2 3");
@@ -201,9 +201,16 @@ class KeptClustersTest {
         try (ServeProcess server = new ServeProcess(Campaign.isFull(), folder, flags);
                 Connection one = connect(server, "one");
                 Connection two = connect(server, "two")) {
-            assertThat(server.output()).doesNotContain(WARNING);
+            assertStartedWithoutWarning(server);
             assertThat(sql(two, ITEMS)).isEqualTo("1");
             assertThat(sql(one, ITEMS)).isEqualTo("1 2 3");
         }
+    }
+
+    /** A start reports lost commits as a warning. */
+    private static void assertStartedWithoutWarning(ServeProcess server) {
+        String output = server.output();
+        assertThat(output.substring(0, output.indexOf("Ready.")))
+                .doesNotContain(new Warning(WarningKind.SERVER_CONDITION, "").line());
     }
 }
