@@ -3,6 +3,7 @@ package dsqlsim.cli;
 import static com.google.common.collect.MoreCollectors.onlyElement;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static java.util.concurrent.TimeUnit.DAYS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -54,6 +55,23 @@ class LauncherTest {
     void aStubWithoutAJavaIsRefused(@TempDir Path folder) throws Exception {
         writeTool(folder, "java", "echo 'No Java runtime is present.' >&2; exit 1");
         assertLaunch(folder, 70, "does not start");
+    }
+
+    @Test
+    void aJarFromTheFutureGetsItsCacheOnlyOnce(@TempDir Path folder) throws Exception {
+        Files.setLastModifiedTime(Files.createFile(folder.resolve("dsqlsim.jar")), FileTime.from(36_500, DAYS));
+        writeTool(folder, "java", """
+                case "$*" in *AOTMode=create*)
+                    echo created >> "$JAVA_HOME/log"
+                    for each; do case "$each" in -XX:AOTCache=*) echo classes > "${each#*=}" ;; esac; done
+                esac
+                echo "$*"
+                """);
+
+        assertLaunch(folder, 0, "-XX:AOTCache=");
+        assertLaunch(folder, 0, "-XX:AOTCache=");
+
+        assertThat(folder.resolve("tools/log")).hasContent("created");
     }
 
     private static void writeTool(Path folder, String name, String script) throws IOException {
