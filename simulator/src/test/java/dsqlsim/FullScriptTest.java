@@ -51,7 +51,14 @@ class FullScriptTest {
         assertThat(output).endsWith("status 0");
         assertThat(full("false", "--list --seed " + seed)).containsPattern("model +PASS");
         assertThat(full("false", "--list --seed=0")).containsPattern("model +stale");
-        assertThat(full("false", "--seed 2001")).endsWith("status 2");
+    }
+
+    @Test
+    void aBadArgumentIsRefusedBeforeTheBuild() throws Exception {
+        for (String each : List.of("--seed 2001", "--lost", "mod", "-list", "-D" + Campaign.SEED_OPTION + "=7")) {
+            assertThat(full("true", each)).as(each).endsWith("status 2");
+        }
+        assertThat(project.resolve("target")).doesNotExist();
     }
 
     /** Each of the first two parts ends only when the other has begun. */
@@ -74,11 +81,15 @@ class FullScriptTest {
         full("true", parts);
 
         write("docs/page.md", "changed");
+        write("docs/images/report.png", "changed");
         assertThat(stale(parts)).containsExactly("commands");
         write("simulator/src/main/java/Main.java", "changed");
         assertThat(stale(parts)).containsExactly("commands", "model");
         full("true", "--stale " + parts);
         write("reports/src/main/java/Page.java", "changed");
+        assertThat(stale(parts)).containsExactly("commands", "answers", "model");
+        full("true", parts);
+        write("docs/quickstart.yaml", "changed");
         assertThat(stale(parts)).containsExactly("commands", "answers", "model");
     }
 
