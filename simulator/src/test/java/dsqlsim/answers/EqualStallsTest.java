@@ -65,8 +65,7 @@ class EqualStallsTest {
     @Tag("campaign")
     void holds() throws Exception {
         List<String> wrong = new ArrayList<>();
-        long first = 1_000_000 * Long.getLong("dsqlsim.answers.seed", 0);
-        for (long seed = first; seed < first + Campaign.size(12, 200, 2_000); seed++) {
+        for (long seed : Campaign.seeds(Campaign.size(12, 200, 2_000))) {
             FeatureChoices choices = new FeatureChoices(seed, Map.of());
             String load = choices.any(
                     "arrivals: 5/s",

@@ -105,7 +105,8 @@ class SparseHeartbeatsTest {
             boolean sampled = i / 4 < 2 && peers == needsPeers && i / 2 % 2 == i / 4 % 2;
             if (Campaign.isFull() ? peers || !needsPeers : sampled) {
                 Scenario scenario = read(peers ? PEERS : ONE_REGION, fault, i / 2 % 2 == 0 ? "on" : "off");
-                for (long seed = 1; seed <= (Campaign.isFull() ? 5 : 1); seed++) {
+                long first = 1L + Campaign.firstSeed();
+                for (long seed = first; seed < first + Campaign.size(1, 5); seed++) {
                     Campaign.running(fault + ", combination " + i % 4 + ", seed " + seed);
                     for (String each : differences(scenario, seed)) {
                         different.add(fault + ", combination " + i % 4 + ", seed " + seed + ": " + each);

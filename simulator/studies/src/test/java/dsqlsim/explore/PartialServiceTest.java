@@ -112,7 +112,8 @@ class PartialServiceTest {
     @Tag("campaign")
     void raisesNoFalseAlarmOnGeneratedScenarios() throws InterruptedException {
         int runs = Integer.getInteger("dsqlsim.partial", Campaign.size(5, 20));
-        Request request = new Request(30, runs, 0, Budget.SURVIVABLE, PlantedBug.NONE, null, null, false, false, 1);
+        long seed = 30L + Campaign.firstSeed();
+        Request request = new Request(seed, runs, 0, Budget.SURVIVABLE, PlantedBug.NONE, null, null, false, false, 1);
         assertThat(ExplorationTest.explore(request).findings()).isEmpty();
     }
 }

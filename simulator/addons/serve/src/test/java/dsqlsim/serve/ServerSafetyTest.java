@@ -154,7 +154,7 @@ class ServerSafetyTest {
                 PgMessage.encode(List.of(PgMessage.of(PgMessage.STARTUP, StartupCodes.GSS_ENCRYPTION))),
                 PgMessage.encode(List.of(PgMessage.of(PgMessage.STARTUP, StartupCodes.CANCEL, 1, 2))),
                 HexFormat.of().parseHex("160301000c010000080303000000000000"));
-        SplittableRandom random = new SplittableRandom(1);
+        SplittableRandom random = new SplittableRandom(1L + Campaign.firstSeed());
         for (int i = 0; i < 200; i++) {
             try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 for (int left = 1 + random.nextInt(3); left > 0; left--) {
