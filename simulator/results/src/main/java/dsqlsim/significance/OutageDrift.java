@@ -1,5 +1,6 @@
 package dsqlsim.significance;
 
+import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Outages;
 import dsqlsim.report.RunInputs;
@@ -9,6 +10,7 @@ import dsqlsim.vocabulary.RecoveryPhase;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The part of the difference between the outages of two results that chance explains. */
@@ -27,8 +29,8 @@ public record OutageDrift(RunResult before, RunResult now) {
     public double share(boolean paired) {
         boolean excusesClients = !paired || !clientsChanged();
         double drift = 0;
-        for (int i = 0; i < Math.min(before.faults().size(), now.faults().size()); i++) {
-            RecoveryTime a = Outages.longest(before.faults().get(i)).orElse(null);
+        for (int i = 0; i < now.faults().size(); i++) {
+            RecoveryTime a = counterpart(i).flatMap(Outages::longest).orElse(null);
             RecoveryTime b = Outages.longest(now.faults().get(i)).orElse(null);
             double shorter = a == null || b == null || a.seconds() == null || b.seconds() == null
                     ? 0
@@ -49,6 +51,15 @@ public record OutageDrift(RunResult before, RunResult now) {
             drift = Math.max(drift, timers + Math.min(DRIFT_MAX, Math.abs(clients) + (paired ? 0 : SEED_DRIFT)));
         }
         return drift;
+    }
+
+    /** Finds the earlier version of a fault by its id, because a random fault can be absent. A renamed fault keeps its place. */
+    private Optional<FaultResult> counterpart(int index) {
+        String id = now.faults().get(index).id();
+        return before.faults().stream()
+                .filter(each -> each.id().equals(id))
+                .findFirst()
+                .or(() -> before.faults().stream().skip(index).findFirst());
     }
 
     /** Returns true if chance explains all differences between the outages of two seeds, once their backlogs are left out. */
