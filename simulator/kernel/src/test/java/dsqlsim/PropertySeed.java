@@ -29,7 +29,7 @@ public final class PropertySeed implements AroundPropertyHook {
     }
 
     private static String defaultSeed() {
-        return Integer.toString(1 + Campaign.seed());
+        return Integer.toString(1 + Campaign.firstSeed());
     }
 
     @Override

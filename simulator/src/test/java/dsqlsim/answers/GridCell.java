@@ -114,7 +114,7 @@ record GridCell(GridSystem system, String fault) {
     static Stream<GridCell> every(int step) {
         List<GridCell> cells = all();
         return IntStream.range(0, cells.size())
-                .filter(each -> each % step == Campaign.seed() % step)
+                .filter(each -> each % step == Campaign.firstSeed() % step)
                 .mapToObj(cells::get);
     }
 

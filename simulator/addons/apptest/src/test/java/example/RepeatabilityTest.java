@@ -69,7 +69,7 @@ class RepeatabilityTest {
                         "-XX:+UseSerialGC",
                         "-XX:ActiveProcessorCount=8",
                         "-Ddsqlsim.turn-seconds=600",
-                        "-D" + Campaign.SEED_OPTION + "=" + Campaign.seed(),
+                        "-D" + Campaign.SEED_OPTION + "=" + Campaign.firstSeed(),
                         "-cp",
                         System.getProperty("java.class.path"),
                         OtherProcess.class.getName(),

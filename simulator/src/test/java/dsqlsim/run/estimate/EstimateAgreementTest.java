@@ -64,7 +64,7 @@ class EstimateAgreementTest {
     void noEstimateContradictsItsExactRun(boolean ordinary) throws Exception {
         int count = Integer.getInteger("dsqlsim.estimates", Campaign.size(0, 40, 200));
         int from = Integer.getInteger("dsqlsim.estimates.from", 0);
-        long seed = 1L + Campaign.seed();
+        long seed = 1L + Campaign.firstSeed();
         List<String> contradictions = new ArrayList<>();
         int moderate = 0;
         int unknown = 0;
@@ -150,7 +150,7 @@ class EstimateAgreementTest {
     @Test
     @FullOnly
     void noVerdictDependsOnTheAgeOfADnsCache() throws Exception {
-        long seed = 1L + Campaign.seed();
+        long seed = 1L + Campaign.firstSeed();
         List<String> failures = new ArrayList<>();
         for (int number = 0; number < Campaign.size(0, 24, 400); number++) {
             String text = cachingSystem(new SplittableRandom(seed * 1_000_003 + number));

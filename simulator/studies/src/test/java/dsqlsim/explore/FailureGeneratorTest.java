@@ -105,7 +105,7 @@ class FailureGeneratorTest {
             FailureGenerator generator = new FailureGenerator(system, List.of());
             List<String> labels = new ArrayList<>();
             for (int number = 0; number < generator.sources().size(); number++) {
-                VariedFailure failure = generator.generate(1L + Campaign.seed(), number);
+                VariedFailure failure = generator.generate(1L + Campaign.firstSeed(), number);
                 labels.add(failure.label());
                 CheckedRun.read(failure.text());
                 if (failure.kind().equals("flapping") && !failure.text().contains("for: 1s")) {

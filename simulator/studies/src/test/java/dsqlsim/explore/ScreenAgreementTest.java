@@ -25,7 +25,7 @@ class ScreenAgreementTest {
             "aurora-multi-az, regions: [us-east-1]",
             "self-managed, regions: [us-east-1]");
 
-    private static final long SEED = 1L + Campaign.seed();
+    private static final long SEED = 1L + Campaign.firstSeed();
 
     private final SplittableRandom random = new SplittableRandom(SEED);
     private final List<String> disagreements = new ArrayList<>();

@@ -20,7 +20,7 @@ class DrawnPropertyTest {
     @Test
     @FullOnly
     void nothingBreaksInALargerSample() {
-        for (int number : new Random(1L + Campaign.seed()).ints(15, 0, 100_001).toArray()) {
+        for (int number : new Random(1L + Campaign.firstSeed()).ints(15, 0, 100_001).toArray()) {
             Campaign.running("seed 1, scenario " + number);
             nothingThatMustHoldBreaks(number);
         }

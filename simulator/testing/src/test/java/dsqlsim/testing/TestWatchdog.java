@@ -58,16 +58,16 @@ public final class TestWatchdog implements TestExecutionListener {
         }
     }
 
-    /** Fails a running test that lacks the tag, because no part of {@code .ci/full} would run it at its full size. */
-    static void requireCampaignTag() {
+    /** Fails a running test that lacks the tag, because {@code .ci/full} would not run its other cases. */
+    static void requireSampledTag() {
         TestWatchdog active = ACTIVE.get();
         if (active != null) {
             synchronized (active) {
                 TestIdentifier test = CURRENT.get();
                 if (active.running.contains(test)
                         && test.getSource().orElse(null) instanceof MethodSource
-                        && !active.isCampaign(test)) {
-                    throw new AssertionError(active.name(test) + " uses Campaign, so it needs the tag 'campaign'");
+                        && !active.isSampled(test)) {
+                    throw new AssertionError(active.name(test) + " uses FullCheck, so it needs the tag 'sampled'");
                 }
             }
         }
@@ -151,9 +151,9 @@ public final class TestWatchdog implements TestExecutionListener {
         ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
     }
 
-    private boolean isCampaign(TestIdentifier test) {
-        return test.getTags().contains(TestTag.create("campaign"))
-                || plan.getParent(test).filter(this::isCampaign).isPresent();
+    private boolean isSampled(TestIdentifier test) {
+        return test.getTags().contains(TestTag.create("sampled"))
+                || plan.getParent(test).filter(this::isSampled).isPresent();
     }
 
     private String name(TestIdentifier test) {

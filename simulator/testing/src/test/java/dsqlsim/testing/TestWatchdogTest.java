@@ -39,8 +39,8 @@ class TestWatchdogTest {
     }
 
     @Test
-    void aCampaignWithoutItsTagFails() {
-        assertThatThrownBy(() -> Campaign.size(1, 2)).hasMessageContaining("aCampaignWithoutItsTagFails");
+    void aSampleWithoutItsTagFails() {
+        assertThatThrownBy(() -> FullCheck.size(1, 2)).hasMessageContaining("aSampleWithoutItsTagFails");
     }
 
     @TestFactory

@@ -32,7 +32,7 @@ class DifferentialTest {
             "set bytea_output = escape",
             "reset all");
 
-    private final long seed = 1L + Campaign.seed();
+    private final long seed = 1L + Campaign.firstSeed();
     private final Random random = new Random(seed);
     private final List<String> history = new ArrayList<>();
     private int compared;

@@ -85,7 +85,7 @@ class RowScopeTest {
     }
 
     private static List<String> replies(String schema) {
-        long seed = 1L + Campaign.seed();
+        long seed = 1L + Campaign.firstSeed();
         Campaign.running("seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
         List<String> replies = new ArrayList<>();

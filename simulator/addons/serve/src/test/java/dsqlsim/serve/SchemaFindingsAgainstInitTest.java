@@ -126,7 +126,7 @@ class SchemaFindingsAgainstInitTest {
     @Test
     @Tag("campaign")
     void bothFindTheSameRules() {
-        Random random = new Random(1L + Campaign.seed());
+        Random random = new Random(1L + Campaign.firstSeed());
         Set<String> seen = new TreeSet<>();
         int kinds = changes(0).size();
         int count = Integer.getInteger("dsqlsim.steps", Campaign.size(40, 600));

@@ -196,7 +196,7 @@ class PlantedFlawsTest {
     @TestFactory
     @Tag("campaign")
     Stream<DynamicTest> eachFlawIsOneFindingWithARemedyThatPasses() {
-        long seed = 1L + Campaign.seed();
+        long seed = 1L + Campaign.firstSeed();
         List<PlantedFlaw> flaws = new ArrayList<>(PlantedFlaw.all());
         List<List<PlantedFlaw>> pairs = new ArrayList<>();
         flaws.forEach(one -> flaws.stream()
