@@ -44,6 +44,7 @@ public final class Campaign {
      * @return the text
      */
     public static String input(String fileName, String text) {
+        CaseRecord.saveInput(fileName, text);
         return text;
     }
 

@@ -29,13 +29,28 @@ public record Rate(String name, boolean isUpperLimit, double target, long hits, 
     }
 
     private void report() {
-        if (Campaign.isSearch()) {
-            CaseNotes.add(this);
+        if (CaseRecord.isOpen()) {
+            CaseRecord.saveRate(this);
         } else if (missesTarget()) {
             throw new AssertionError(toString());
         } else {
             System.out.println(this);
         }
+    }
+
+    /** Returns the line that {@link #parse} reads. */
+    String format() {
+        return isUpperLimit + " " + target + " " + hits + " " + trials + " " + name.replace('\n', ' ');
+    }
+
+    static Rate parse(String line) {
+        String[] words = line.split(" ", 5);
+        return new Rate(
+                words[4],
+                Boolean.parseBoolean(words[0]),
+                Double.parseDouble(words[1]),
+                Long.parseLong(words[2]),
+                Long.parseLong(words[3]));
     }
 
     Rate plus(Rate other) {

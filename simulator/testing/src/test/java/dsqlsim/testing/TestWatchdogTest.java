@@ -45,7 +45,7 @@ class TestWatchdogTest {
 
     @TestFactory
     DynamicTest aFactoryWithoutItsTagFails() {
-        Throwable thrown = catchThrowable(Campaign::isFull);
+        Throwable thrown = catchThrowable(FullCheck::isRunning);
         return DynamicTest.dynamicTest("by name", () -> assertThat(thrown).hasMessageContaining("aFactoryWithout"));
     }
 
