@@ -3,13 +3,17 @@ package dsqlsim.explore.generator;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Generates a DSQL cluster with default timers, clients in every zone, and one permanent or repeating fault of one part or link. */
+/**
+ * Generates a DSQL cluster with default timers, clients in every zone, and one steady or repeating fault of one part or link. The fault
+ * outlasts its {@link JudgedPeriod}, and the run then continues for as long as {@code explore} allows for a recovery.
+ */
 public final class LastingFault {
-    static final int FAULT_SECONDS = 5;
-    public static final int JUDGED_FROM_SECONDS = FAULT_SECONDS + 45;
+    private static final long MILLISECOND = 1_000_000L;
+    private static final int FAULT_MILLIS = 5_000;
+    private static final int CLIENT_TIMEOUT_MILLIS = 2_000;
 
-    /** Two stable times later. */
-    public static final int JUDGED_TO_SECONDS = JUDGED_FROM_SECONDS + 120;
+    /** The period in which the clients of {@link #withMildFaults} are judged. */
+    public static final JudgedPeriod STEADY_PERIOD = JudgedPeriod.of(FAULT_MILLIS * MILLISECOND, 0, 0);
 
     private static final List<List<String>> REGIONS = List.of(
             List.of("us-east-1", "us-east-2", "us-west-2"),
@@ -17,44 +21,73 @@ public final class LastingFault {
             List.of("eu-west-1", "eu-west-2", "eu-west-3"),
             List.of("ap-northeast-1", "ap-northeast-2", "ap-northeast-3"));
 
-    /** The region of each workload. */
-    public final List<String> clientRegions = new ArrayList<>();
-
     /** The clients of one of these regions may go unserved: a faulty region, or either end of a link between regions. */
     public final List<String> excusable = new ArrayList<>();
 
     public final String text;
 
+    private final long seed;
     private final KeyedRandom random;
     private final List<String> regions;
     private final int peers;
     private final int shards;
 
     public LastingFault(long seed) {
+        this.seed = seed;
         random = new KeyedRandom(seed).of("lasting fault");
         regions = random.pick("regions", REGIONS);
         peers = 1 + (int) (seed % 3);
         shards = random.between("shards", 1, 4);
-        text = """
+        if (random.chance("crash loop", 0.2)) {
+            text = repeating(random.spread("every", 1_000, 10_000), random.chance("one role", 0.7) ? stopRole() : stop());
+        } else if (random.chance("repeats", 0.3)) {
+            // A fault that repeats after more than one stable time would be a new fault.
+            text = repeating(random.spread("every", 1_000, 60_000), action());
+        } else {
+            long endMillis = lastTimeoutMillis(STEADY_PERIOD);
+            text = withRecovery(endMillis, "for: %dms, %s".formatted(endMillis - FAULT_MILLIS, action()));
+        }
+    }
+
+    private String repeating(int everyMillis, String action) {
+        int forMillis = everyMillis * random.between("duty", 5, 90) / 100;
+        JudgedPeriod period =
+                JudgedPeriod.of(FAULT_MILLIS * MILLISECOND, forMillis * MILLISECOND, everyMillis * MILLISECOND);
+        long repeats = (lastTimeoutMillis(period) - FAULT_MILLIS) / everyMillis;
+        return withRecovery(
+                Math.max(lastTimeoutMillis(period), FAULT_MILLIS + repeats * everyMillis + forMillis),
+                "for: %dms, every: %dms, count: %d, %s".formatted(forMillis, everyMillis, 1 + repeats, action));
+    }
+
+    /** Returns the time at which the last request of a period times out. */
+    private static long lastTimeoutMillis(JudgedPeriod period) {
+        return period.toNanos() / MILLISECOND + CLIENT_TIMEOUT_MILLIS;
+    }
+
+    private String withRecovery(long endMillis, String fault) {
+        int recoveryMillis = RunLength.comeBackMs(peers > 1, false) + RunLength.servedMs(peers > 1, false);
+        return scenario(endMillis + recoveryMillis, List.of(fault));
+    }
+
+    private String scenario(long durationMillis, List<String> faults) {
+        StringBuilder scenario = new StringBuilder("""
                 dsqlsim: 1
                 seed: %d
-                duration: %ds
+                duration: %dms
                 topology: {architecture: dsql-%s-region, regions: %s%s, shards: %d, partitions: %d}
                 workload:
                 %sfaults:
-                  - {at: %ds, %s%s}
                 """.formatted(
                         seed,
-                        JUDGED_TO_SECONDS + 2,
+                        durationMillis,
                         peers == 1 ? "single" : "multi",
                         regions.subList(0, peers),
                         peers == 2 ? ", witness: " + regions.get(2) : "",
                         shards,
                         random.between("partitions", 1, 2),
-                        workloads(),
-                        FAULT_SECONDS,
-                        repetition(),
-                        action());
+                        workloads()));
+        faults.forEach(each -> scenario.append("  - {at: %dms, %s}\n".formatted(FAULT_MILLIS, each)));
+        return scenario.toString();
     }
 
     /** Returns the same cluster with mild faults instead: short drops, a little loss, added delay, or several crashes. */
@@ -67,9 +100,7 @@ public final class LastingFault {
                 List.of("impair: {%s, delay: %dms}".formatted(mildLinks(mild), mild.spread("delay", 5, 250)));
             default -> crashes(mild);
         };
-        StringBuilder scenario = new StringBuilder(text.substring(0, text.indexOf("  - {at:")));
-        actions.forEach(each -> scenario.append("  - {at: %ds, %s}\n".formatted(FAULT_SECONDS, each)));
-        return scenario.toString();
+        return scenario(lastTimeoutMillis(STEADY_PERIOD), actions);
     }
 
     private String drops(KeyedRandom mild) {
@@ -78,7 +109,7 @@ public final class LastingFault {
                 .formatted(
                         mild.between("for", 100, 1_500),
                         everySeconds,
-                        1 + (JUDGED_TO_SECONDS - FAULT_SECONDS) / everySeconds,
+                        1 + (STEADY_PERIOD.toNanos() / MILLISECOND - FAULT_MILLIS) / (everySeconds * 1_000L),
                         mildLinks(mild),
                         mild.pick("way", "both", "inbound", "outbound"));
     }
@@ -112,24 +143,16 @@ public final class LastingFault {
         StringBuilder workloads = new StringBuilder();
         for (String region : regions.subList(0, peers)) {
             for (String zone : List.of(region + "a", region + "b", region + "c")) {
-                clientRegions.add(region);
-                workloads.append("  - {name: %s, region: %s, zone: %s, arrivals: 6/s, timeout: 2s, transactions: %s}\n"
+                workloads.append("  - {name: %s, region: %s, zone: %s, arrivals: 6/s, timeout: %dms, transactions: %s}\n"
                         .formatted(
-                                zone, region, zone, "[{name: order, reads: 2, writes: 2}, {name: lookup, reads: 2}]"));
+                                zone,
+                                region,
+                                zone,
+                                CLIENT_TIMEOUT_MILLIS,
+                                "[{name: order, reads: 2, writes: 2}, {name: lookup, reads: 2}]"));
             }
         }
         return workloads.toString();
-    }
-
-    /** A fault that repeats after more than one stable time would be a new fault. */
-    private String repetition() {
-        if (!random.chance("repeats", 0.3)) {
-            return "";
-        }
-        int everyMillis = random.spread("every", 1_000, 60_000);
-        int forMillis = everyMillis * random.between("duty", 5, 90) / 100;
-        return "for: %dms, every: %dms, count: %d, "
-                .formatted(forMillis, everyMillis, 1 + (JUDGED_TO_SECONDS - FAULT_SECONDS) * 1_000 / everyMillis);
     }
 
     private String action() {
@@ -164,6 +187,21 @@ public final class LastingFault {
                                 "crash: {role: adjudicator, region: %s}")
                         .formatted(faultyRegion(random));
         };
+    }
+
+    /** Stops all nodes of one role in a zone or a region, as a bad deployment does. */
+    private String stopRole() {
+        String role = random.pick(
+                "role", "adjudicator", "adjudicator", "adjudicator", "query-processor", "journal", "crossbar", "storage");
+        boolean zonal = peers == 1 || (!role.equals("journal") && random.chance("zonal", 0.25));
+        if (!zonal) {
+            excusable.add(peer(random));
+        }
+        return "%s: {role: %s, %s}"
+                .formatted(
+                        random.pick("stop", "crash", "crash", "pause"),
+                        role,
+                        zonal ? "zone: " + zone(random) : "region: " + peer(random));
     }
 
     private String flows() {
