@@ -31,6 +31,11 @@ final class HealthDiagnosis {
         boolean isEndOfLink() {
             return !samples.all().get(0).path().isDirect();
         }
+
+        /** Returns true if this is a node with an outage in the window. Chance causes none, however small its share of the probes is. */
+        boolean hadOutage(HealthRules rules) {
+            return part.node() != null && samples.hasOutageOf(rules.outageRounds());
+        }
     }
 
     final Observations all;
@@ -108,9 +113,12 @@ final class HealthDiagnosis {
             }
         }
         for (Path each : bad.paths()) {
-            ClusterPart node = ClusterPart.of(each.far());
-            if (!isSuspected(each.far()) && isPersistent(samples.on(node))) {
-                findings.add(new Suspect(node, samples.on(node)));
+            if (!isSuspected(each.far())) {
+                ClusterPart part = ClusterPart.of(each.far());
+                Suspect node = new Suspect(part, samples.on(part));
+                if (isPersistent(node.samples()) || node.hadOutage(layout.config.health)) {
+                    findings.add(node);
+                }
             }
         }
     }

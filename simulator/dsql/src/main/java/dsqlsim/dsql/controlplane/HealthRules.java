@@ -2,6 +2,7 @@ package dsqlsim.dsql.controlplane;
 
 import dsqlsim.dsql.cluster.DsqlNode;
 import dsqlsim.ledger.Settings;
+import dsqlsim.world.TcpSchedule;
 
 /** The {@code health.*} parameters of the detector for degraded parts. Durations are in nanoseconds. */
 public record HealthRules(
@@ -18,6 +19,12 @@ public record HealthRules(
         double regionSlowFactor,
         long falseSuspicionsUntil) {
 
+    /** Light packet loss seldom hits this many consecutive packets. */
+    private static final int OUTAGE_ROUNDS_MIN = 3;
+
+    /** A packet that is lost twice holds up its connection for this time, because the timeout doubles. */
+    private static final long TWO_RETRANSMISSIONS_NANOS = 3 * TcpSchedule.MIN_INTERVAL_NANOS;
+
     public static HealthRules of(Settings settings) {
         return new HealthRules(
                 settings.on("health.detector"),
@@ -32,6 +39,11 @@ public record HealthRules(
                 settings.number("health.slow-factor"),
                 settings.number("health.region-slow-factor"),
                 settings.nanos("health.false-suspicions-until"));
+    }
+
+    /** Returns the number of consecutive failed rounds that are an outage of a node, because light packet loss cannot explain them. */
+    int outageRounds() {
+        return (int) Math.max(OUTAGE_ROUNDS_MIN, TWO_RETRANSMISSIONS_NANOS / interval + 1);
     }
 
     /** Returns the extra delay, or the difference of clocks, that is still healthy between two nodes. */

@@ -38,6 +38,11 @@ public final class Observations {
         boolean isOfNetwork() {
             return this != SLOW && this != CLOCK;
         }
+
+        /** Returns true if the node works and has answered, although late. */
+        boolean stillServes() {
+            return this == LATE || this == LOSS;
+        }
     }
 
     /** Two nodes between which a probe measures a round trip. A direct path starts at the control plane, and so tests one node. */
@@ -51,8 +56,18 @@ public final class Observations {
         }
     }
 
-    /** The result of one probe. The symptom of a good probe is null. */
-    record ProbeResult(Path path, long sentAt, @Nullable ProbeFailure symptom, boolean busy) {}
+    /**
+     * The result of one probe. The symptom of a good probe is null.
+     *
+     * @param failedRounds the consecutive rounds, up to this probe's, in which the node did not serve. Only direct probes within the
+     *     control plane's region count them.
+     */
+    record ProbeResult(Path path, long sentAt, @Nullable ProbeFailure symptom, boolean busy, int failedRounds) {
+        /** Returns an entry that only names a path to probe. */
+        static ProbeResult request(Path path, long at) {
+            return new ProbeResult(path, at, null, false, 0);
+        }
+    }
 
     Observations where(Predicate<Path> which) {
         return select(each -> which.test(each.path()));
@@ -85,6 +100,11 @@ public final class Observations {
 
     double badShare() {
         return all.isEmpty() ? 0 : (double) bad().size() / all.size();
+    }
+
+    /** Returns true if a node did not serve in so many consecutive rounds. */
+    boolean hasOutageOf(int rounds) {
+        return bad().all.stream().anyMatch(each -> each.failedRounds() >= rounds);
     }
 
     /** Returns each path once, in the order of its first sample. */

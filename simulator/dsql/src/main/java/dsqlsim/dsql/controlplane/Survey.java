@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends a control plane's probes, and keeps their results for one window. A round probes a bounded sample of the nodes and paths, so
- * its cost does not grow with the cluster. A path that was bad or had a complaint is probed again in the following rounds.
+ * its cost does not grow with the cluster. A path that was bad or had a complaint is probed again in the following rounds. A node of
+ * this region that has begun to fail is probed in every round, until it serves again or its failures are an outage.
  */
 final class Survey {
     private static final int NODES_PER_ZONE = 3;
@@ -39,6 +40,9 @@ final class Survey {
     /** The paths of recent complaints, each with the time of the complaint. */
     private final List<ProbeResult> complaints = new ArrayList<>();
 
+    /** The direct paths to nodes that have failed, but not yet for long enough to be an outage. */
+    private final List<Path> failing = new ArrayList<>();
+
     /** By shard: the last adjudicator that a probe found leading, or null. */
     private final Adjudicator[] leaders = new Adjudicator[ShardMap.MAX_SHARDS];
 
@@ -58,13 +62,14 @@ final class Survey {
     void discardResults() {
         pending.clear();
         samples.clear();
+        failing.clear();
     }
 
     /** The path of a complaint, and the node that it accuses, are probed for the next window. */
     void onComplaint(Path path) {
         for (Path accused : List.of(path, new Path(self, path.far()))) {
             complaints.removeIf(each -> each.path().equals(accused));
-            complaints.add(new ProbeResult(accused, now(), null, false));
+            complaints.add(ProbeResult.request(accused, now()));
         }
         while (complaints.size() > COMPLAINTS_MAX) {
             complaints.remove(0);
@@ -79,22 +84,38 @@ final class Survey {
             if (pending.get(i).id() == probe.id) {
                 OpenProbe sent = pending.remove(i);
                 ProbeFailure symptom = seen == null && now() > sent.dueAt() ? ProbeFailure.LATE : seen;
-                add(new ProbeResult(sent.path(), sent.sentAt(), symptom, probe.busy));
+                add(sent, symptom, probe.busy);
                 return;
             }
         }
     }
 
-    private void add(ProbeResult result) {
-        samples.add(result);
-        Path path = result.path();
-        if (result.symptom() != null && !path.isDirect() && path.far().region == self.region) {
+    private void add(OpenProbe probe, @Nullable ProbeFailure symptom, boolean busy) {
+        Path path = probe.path();
+        boolean failed = symptom != null && !symptom.stillServes();
+        int failedRounds = failed && path.isDirect() && path.far().region == self.region ? failedRounds(probe) : 0;
+        samples.add(new ProbeResult(path, probe.sentAt(), symptom, busy, failedRounds));
+        failing.remove(path);
+        if (failedRounds > 0 && failedRounds < rules.outageRounds()) {
+            failing.add(path);
+        }
+        if (symptom != null && !path.isDirect() && path.far().region == self.region) {
             for (int zone = 0; zone < badElsewhereUntil.length; zone++) {
                 if (path.near().zone != zone && path.far().zone != zone) {
                     badElsewhereUntil[zone] = now() + NOISE_WINDOWS * rules.window();
                 }
             }
         }
+    }
+
+    /** Returns the number of consecutive failed rounds that ends with a failed probe. A round can probe a node twice. */
+    private int failedRounds(OpenProbe failed) {
+        for (ProbeResult last : samples.reversed()) {
+            if (last.path().equals(failed.path())) {
+                return last.failedRounds() + (last.sentAt() < failed.sentAt() ? 1 : 0);
+            }
+        }
+        return 1;
     }
 
     boolean noZoneExplainsBadLinks() {
@@ -105,7 +126,7 @@ final class Survey {
     Observations results() {
         for (OpenProbe each : pending) {
             if (now() > each.dueAt() && !isRefused(each.path())) {
-                add(new ProbeResult(each.path(), each.sentAt(), ProbeFailure.SILENT, false));
+                add(each, ProbeFailure.SILENT, false);
             }
         }
         pending.removeIf(each -> now() > each.dueAt());
@@ -135,12 +156,16 @@ final class Survey {
         rounds++;
         List<ProbeResult> suspicious = new ArrayList<>(complaints);
         suspicious.addAll(new Observations(samples).bad().all());
-        watched.forEach(each -> suspicious.add(new ProbeResult(each, now(), null, false)));
+        watched.forEach(each -> suspicious.add(ProbeResult.request(each, now())));
         List<Path> paths = new ArrayList<>(new Observations(suspicious).paths());
         paths.removeIf(each -> !joinsMembers(each));
         for (int i = 0; i < Math.min(paths.size(), REPEATED_PER_ROUND); i++) {
-            probe(paths.get((int) (((long) rounds * REPEATED_PER_ROUND + i) % paths.size())));
+            Path path = paths.get((int) (((long) rounds * REPEATED_PER_ROUND + i) % paths.size()));
+            failing.remove(path);
+            probe(path);
         }
+        failing.forEach(this::probe);
+        failing.clear();
     }
 
     /** Probes some nodes of each zone of a region, and some of its regional nodes. */

@@ -134,7 +134,7 @@ final class Suspicion {
 
     /** Returns true if the part answers most probes, although late. */
     boolean stillServes() {
-        return symptom == ProbeFailure.LATE || symptom == ProbeFailure.LOSS;
+        return symptom.stillServes();
     }
 
     void onOverload() {

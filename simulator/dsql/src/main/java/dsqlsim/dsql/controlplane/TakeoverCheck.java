@@ -37,7 +37,7 @@ final class TakeoverCheck {
         this.diagnosis = diagnosis;
         for (Suspect each : diagnosis.findings) {
             unfit.add(each.part());
-            if (each.samples().badShare() >= CERTAIN_SHARE) {
+            if (each.samples().badShare() >= CERTAIN_SHARE || each.hadOutage(self.config().health)) {
                 explained.add(each.part());
             }
         }
@@ -50,10 +50,10 @@ final class TakeoverCheck {
 
     /**
      * Returns true if a node or zone is suspected only because the whole region's network is noisy. Some part is always the worst there by
-     * chance. Slow work and wrong clocks are never chance.
+     * chance. Slow work, wrong clocks and the outage of a node are never chance.
      */
     boolean isChance(Suspect suspect) {
-        if (suspect.part().isRegion()) {
+        if (suspect.part().isRegion() || suspect.hadOutage(self.config().health)) {
             return false;
         }
         long noise = diagnosis.all.bad().all().stream()
