@@ -9,6 +9,8 @@ import dsqlsim.explore.generator.Budget;
 import dsqlsim.explore.generator.Draft;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Observer;
 import dsqlsim.txn.Outcome;
@@ -47,6 +49,7 @@ class DegradedPartTest {
             2 | us-east-2                | slow: {region: us-east-2, factor: x1000}
             3 | us-east-2                | impair: {isolate: [us-east-2], loss: 20%}
             """)
+    @Tag("long")
     void theSmallestSuspectIsRemovedAndWritesResume(int peers, String part, String fault) throws Exception {
         Log log = run(peers, 25, PROBES_ALONE, "at: 2s, " + fault);
 
@@ -74,6 +77,7 @@ class DegradedPartTest {
             2 | | impair: {isolate: [us-east-2], loss: 2%}
             3 | | impair: {between: [[us-east-1, us-east-2, us-west-2], [us-east-1, us-east-2, us-west-2]], loss: 5%}
             """)
+    @Tag("long")
     void nothingIsRemovedInVain(int peers, String settings, String fault) throws Exception {
         assertThat(run(peers, 25, settings == null ? "" : settings, "at: 2s, " + fault).removed)
                 .isEmpty();
@@ -87,6 +91,7 @@ class DegradedPartTest {
         "uniform-delay, 0",
         "dead-storage, 0"
     })
+    @Tag("long")
     void aRegionThatWorksIsKept(String name, int drains) throws Exception {
         String text = Files.readString(Path.of("src/test/resources/dsqlsim/mechanisms", name + ".yaml"));
         Log log = new Log();
@@ -97,6 +102,7 @@ class DegradedPartTest {
     }
 
     @Test
+    @Tag("long")
     void uniformTroubleDoesNotDrainAPartThatHasJustReturned() throws Exception {
         String text =
                 Files.readString(Path.of("src/test/resources/dsqlsim/mechanisms/returned-during-uniform-trouble.yaml"));
@@ -195,6 +201,7 @@ class DegradedPartTest {
             1 | slow: {zone: us-east-1a, factor: x1000}
             2 | slow: {region: us-east-2, factor: x1000}
             """)
+    @Tag("long")
     void aFlappingPartReturnsEverMoreSlowly(int peers, String fault) throws Exception {
         String lasts = ", for: 13s, " + fault;
 
@@ -273,20 +280,22 @@ class DegradedPartTest {
 
     /** Generated scenarios, in which healthy parts are also removed at random. Their service is not judged. */
     @Test
-    @Tag("campaign")
+    @Tag("long")
+    @Searched(SearchArea.SAFETY)
     void falseSuspicionsAreSafe() throws Exception {
         Log log = new Log();
-        for (int number : Campaign.seeds(Campaign.size(4, 300, 3_000))) {
+        for (int number : Campaign.seeds(4)) {
             Draft draft = Draft.of(Exploration.drawn(1, number, Budget.ANY));
             draft.block("settings").putAll(Map.of("health.detector", "on", "health.false-suspicions-until", "1m"));
+            String text = Campaign.input("scenario.yaml", draft.text());
 
-            CheckedRun.Result result = CheckedRun.run(CheckedRun.read(draft.text()), Budget.ANY, log);
+            CheckedRun.Result result = CheckedRun.run(CheckedRun.read(text), Budget.ANY, log);
 
-            assertThat(result.violations())
-                    .as(draft.text())
-                    .allMatch(each -> each.check().equals(Violation.STUCK));
+            assertThat(result.violations()).as(text).allMatch(each -> each.check().equals(Violation.STUCK));
         }
-        assertThat(log.removed).hasSizeGreaterThan(20);
+        if (!Campaign.isSearch()) {
+            assertThat(log.removed).hasSizeGreaterThan(20);
+        }
     }
 
     private static Log run(int peers, int seconds, String settings, String... faults) throws InvalidScenario {
