@@ -36,7 +36,7 @@ class FlappingPartTest {
     @CsvSource(delimiter = '|', textBlock = """
             45 | for: 1s, every: 3s, count: 13, crash: %s
             35 | for: 800ms, every: 1300ms, count: 23, crash: %s
-            95 | for: 2s, every: 17s, count: 6, crash: %s
+            82 | for: 1400ms, every: 14s, count: 6, crash: %s
             55 | for: 1800ms, every: 8s, count: 7, pause: %s
             35 | for: 1500ms, every: 4s, count: 8, partition: {isolate: [%s]}
             """)

@@ -224,7 +224,7 @@ public final class HealthMonitor {
 
     private boolean isWorthProbing(int region, boolean alerted) {
         if (region == self.region) {
-            return alerted || !drained().isEmpty();
+            return alerted || !drained().isEmpty() || survey.expectsRelapse();
         }
         if (!self.membership().counts(region)) {
             return self.awaitsReturn(region);

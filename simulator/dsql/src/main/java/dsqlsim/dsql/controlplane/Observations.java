@@ -102,9 +102,9 @@ public final class Observations {
         return all.isEmpty() ? 0 : (double) bad().size() / all.size();
     }
 
-    /** Returns true if a node did not serve in so many consecutive rounds. */
-    boolean hasOutageOf(int rounds) {
-        return bad().all.stream().anyMatch(each -> each.failedRounds() >= rounds);
+    /** Returns the direct paths to the nodes that did not serve in at least so many consecutive rounds. */
+    List<Path> failedFor(int rounds) {
+        return bad().select(each -> each.failedRounds() >= rounds).paths();
     }
 
     /** Returns each path once, in the order of its first sample. */

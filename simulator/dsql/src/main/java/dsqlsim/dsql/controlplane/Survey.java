@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends a control plane's probes, and keeps their results for one window. A round probes a bounded sample of the nodes and paths, so
  * its cost does not grow with the cluster. A path that was bad or had a complaint is probed again in the following rounds. A node of
- * this region that has begun to fail is probed in every round, until it serves again or its failures are an outage.
+ * this region that has failed within the window is probed in every round, until it has an outage.
  */
 final class Survey {
     private static final int NODES_PER_ZONE = 3;
@@ -40,14 +40,14 @@ final class Survey {
     /** The paths of recent complaints, each with the time of the complaint. */
     private final List<ProbeResult> complaints = new ArrayList<>();
 
-    /** The direct paths to nodes that have failed, but not yet for long enough to be an outage. */
-    private final List<Path> failing = new ArrayList<>();
-
     /** By shard: the last adjudicator that a probe found leading, or null. */
     private final Adjudicator[] leaders = new Adjudicator[ShardMap.MAX_SHARDS];
 
     /** By zone: the time until which a bad path within this region is remembered that does not touch that zone. */
     private final long[] badElsewhereUntil;
+
+    /** The time at which a node of this region last failed a round, or -1. */
+    private long failedAt = -1;
 
     private long probes;
     private int rounds;
@@ -62,7 +62,7 @@ final class Survey {
     void discardResults() {
         pending.clear();
         samples.clear();
-        failing.clear();
+        failedAt = -1;
     }
 
     /** The path of a complaint, and the node that it accuses, are probed for the next window. */
@@ -95,9 +95,8 @@ final class Survey {
         boolean failed = symptom != null && !symptom.stillServes();
         int failedRounds = failed && path.isDirect() && path.far().region == self.region ? failedRounds(probe) : 0;
         samples.add(new ProbeResult(path, probe.sentAt(), symptom, busy, failedRounds));
-        failing.remove(path);
-        if (failedRounds > 0 && failedRounds < rules.outageRounds()) {
-            failing.add(path);
+        if (failedRounds > 0) {
+            failedAt = now();
         }
         if (symptom != null && !path.isDirect() && path.far().region == self.region) {
             for (int zone = 0; zone < badElsewhereUntil.length; zone++) {
@@ -116,6 +115,11 @@ final class Survey {
             }
         }
         return 1;
+    }
+
+    /** Returns true for a stable time after a node of this region has failed. A complaint would come too late for its next short outage. */
+    boolean expectsRelapse() {
+        return failedAt >= 0 && now() - failedAt <= self.config().stableTime;
     }
 
     boolean noZoneExplainsBadLinks() {
@@ -155,17 +159,20 @@ final class Survey {
     void repeat(List<Path> watched) {
         rounds++;
         List<ProbeResult> suspicious = new ArrayList<>(complaints);
-        suspicious.addAll(new Observations(samples).bad().all());
+        Observations window = new Observations(samples);
+        suspicious.addAll(window.bad().all());
         watched.forEach(each -> suspicious.add(ProbeResult.request(each, now())));
         List<Path> paths = new ArrayList<>(new Observations(suspicious).paths());
         paths.removeIf(each -> !joinsMembers(each));
+        // A short outage could fall between a node's turns, so these nodes do not wait for theirs.
+        List<Path> failing = new ArrayList<>(window.failedFor(1));
+        failing.removeAll(window.failedFor(rules.outageRounds()));
         for (int i = 0; i < Math.min(paths.size(), REPEATED_PER_ROUND); i++) {
             Path path = paths.get((int) (((long) rounds * REPEATED_PER_ROUND + i) % paths.size()));
             failing.remove(path);
             probe(path);
         }
         failing.forEach(this::probe);
-        failing.clear();
     }
 
     /** Probes some nodes of each zone of a region, and some of its regional nodes. */
