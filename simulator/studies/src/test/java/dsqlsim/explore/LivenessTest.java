@@ -108,7 +108,7 @@ class LivenessTest {
         for (Map.Entry<Integer, Integer> shard : service.elections.entrySet()) {
             int allowed = ELECTIONS_MAX + (STOPS.contains(fault.kind()) ? service.lostLeaders(shard.getKey()) : 0);
             if (shard.getValue() > allowed && !(service.keptRegion && evictionWouldHarm(text, period))) {
-                problems.add(shard.getValue() + " elections in shard " + shard.getKey() + ", of " + allowed + " allowed");
+                problems.add(shard.getValue() + " elections in shard " + shard.getKey() + ", above " + allowed);
             }
         }
         return problems;

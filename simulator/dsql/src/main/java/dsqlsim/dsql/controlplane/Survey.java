@@ -109,7 +109,8 @@ final class Survey {
 
     /** Returns the number of consecutive failed rounds that ends with a failed probe. A round can probe a node twice. */
     private int failedRounds(OpenProbe failed) {
-        for (ProbeResult last : samples.reversed()) {
+        for (int i = samples.size() - 1; i >= 0; i--) {
+            ProbeResult last = samples.get(i);
             if (last.path().equals(failed.path())) {
                 return last.failedRounds() + (last.sentAt() < failed.sentAt() ? 1 : 0);
             }

@@ -39,7 +39,8 @@ public final class LastingFault {
         peers = 1 + (int) (seed % 3);
         shards = random.between("shards", 1, 4);
         if (random.chance("crash loop", 0.2)) {
-            text = repeating(random.spread("every", 1_000, 10_000), random.chance("one role", 0.7) ? stopRole() : stop());
+            String action = random.chance("one role", 0.7) ? stopRole() : stop();
+            text = repeating(random.spread("every", 1_000, 20_000), action);
         } else if (random.chance("repeats", 0.3)) {
             // A fault that repeats after more than one stable time would be a new fault.
             text = repeating(random.spread("every", 1_000, 60_000), action());
@@ -140,16 +141,12 @@ public final class LastingFault {
     }
 
     private String workloads() {
+        String clients = "arrivals: 6/s, timeout: %dms, transactions: %s"
+                .formatted(CLIENT_TIMEOUT_MILLIS, "[{name: order, reads: 2, writes: 2}, {name: lookup, reads: 2}]");
         StringBuilder workloads = new StringBuilder();
         for (String region : regions.subList(0, peers)) {
             for (String zone : List.of(region + "a", region + "b", region + "c")) {
-                workloads.append("  - {name: %s, region: %s, zone: %s, arrivals: 6/s, timeout: %dms, transactions: %s}\n"
-                        .formatted(
-                                zone,
-                                region,
-                                zone,
-                                CLIENT_TIMEOUT_MILLIS,
-                                "[{name: order, reads: 2, writes: 2}, {name: lookup, reads: 2}]"));
+                workloads.append("  - {name: %s, region: %s, zone: %s, %s}\n".formatted(zone, region, zone, clients));
             }
         }
         return workloads.toString();
@@ -191,8 +188,9 @@ public final class LastingFault {
 
     /** Stops all nodes of one role in a zone or a region, as a bad deployment does. */
     private String stopRole() {
-        String role = random.pick(
-                "role", "adjudicator", "adjudicator", "adjudicator", "query-processor", "journal", "crossbar", "storage");
+        String role = random.chance("adjudicators", 0.5)
+                ? "adjudicator"
+                : random.pick("role", "query-processor", "journal", "crossbar", "storage");
         boolean zonal = peers == 1 || (!role.equals("journal") && random.chance("zonal", 0.25));
         if (!zonal) {
             excusable.add(peer(random));
