@@ -3,6 +3,7 @@ package dsqlsim.cli;
 import dsqlsim.assess.MissingFacts;
 import dsqlsim.cli.Terminal.Progress;
 import dsqlsim.explore.Exploration;
+import dsqlsim.explore.KeptCounterexamples;
 import dsqlsim.explore.KillTable;
 import dsqlsim.explore.MissFiles;
 import dsqlsim.explore.StateFile;
@@ -212,10 +213,15 @@ public final class ExploreCommand implements Callable<Integer>, DistributedWork 
 
     /** Tries the kept counterexamples if this is a search of objectives. */
     private Exploration begun(Exploration exploration, Request request, Path folder) {
+        if (!objectives) {
+            return exploration;
+        }
         MissFiles misses = new MissFiles(folder, "miss", Terminal.command(), (error, _) -> {
             throw new ParameterException(spec.commandLine(), error.getMessage(), error);
         });
-        return objectives ? exploration.begin(misses, Reproduction.of("explore", request.base(), seed)) : exploration;
+        KeptCounterexamples kept = KeptCounterexamples.of(request.base(), null);
+        kept.warnings().forEach(each -> Output.warn(spec, WarningKind.STORED_FILE, each));
+        return exploration.begin(kept, misses, Reproduction.of("explore", request.base(), seed));
     }
 
     // ---- what is asked for

@@ -18,7 +18,6 @@ import net.jqwik.api.lifecycle.PerProperty;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 
 /** The failing property of java-api.md gives the message that the page shows. {@code .ci/renew outputs} renews it. */
-@Tag("slow")
 @Tag("long")
 class DocumentedMissTest {
     private static final String PAGE = "java-api.md";
@@ -29,7 +28,8 @@ class DocumentedMissTest {
     Arbitrary<Dsqlsim> failures() throws IOException {
         String withoutRouting =
                 Files.readString(Path.of("../docs/quickstart.yaml")).replaceAll(" +routing: .*\\R", "");
-        Path mine = Files.createDirectories(Path.of("target/documented-miss")).resolve("mine.yaml");
+        Path mine = Files.createDirectories(Path.of("target/documented-miss/src/test/resources"))
+                .resolve("mine.yaml");
         Dsqlsim system = Dsqlsim.scenario(
                         Files.writeString(mine, withoutRouting).toString())
                 .set("workload.orders.arrivals", "10/s")
@@ -64,7 +64,7 @@ class DocumentedMissTest {
     private static void compareWithPage(String message) throws IOException {
         // A file's number rises if the folder holds the miss of an earlier run.
         String first =
-                message.replaceAll("_\\d+\\.yaml", "_1.yaml").replace("target/documented-miss", "src/test/resources");
+                message.replaceAll("_\\d+\\.yaml", "_1.yaml").replace("target/documented-miss/", "");
         ManualOutputs.check(PAGE, List.of(excerpt(first)));
     }
 

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 /** The first test of java-api.md passes. */
 class DocumentedRunTest {
     @Test
-    @Tag("slow")
     @Tag("long")
     void ordersSurviveTheLossOfARegion() {
         Dsqlsim.scenario("region-loss") // a file, a bundled name, or a class path resource

@@ -9,20 +9,32 @@ import dsqlsim.cli.CommandAnswer;
 import dsqlsim.evidence.DuplicateBan;
 import dsqlsim.explore.KeptFolder;
 import dsqlsim.report.AssessmentStage;
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
+import net.jqwik.api.lifecycle.AroundPropertyHook;
+import net.jqwik.api.lifecycle.PropertyExecutionResult;
+import net.jqwik.api.lifecycle.PropertyExecutor;
+import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +82,9 @@ class KeptCounterexampleTest {
     /** The input of {@link Gate}. */
     private static Arbitrary<Dsqlsim> failures;
 
+    /** The body of {@link Gate}. */
+    private static Consumer<Dsqlsim> check;
+
     @TempDir
     private Path folder;
 
@@ -82,18 +97,56 @@ class KeptCounterexampleTest {
 
         @Property(tries = 2, seed = "1")
         void meetsItsObjectives(@ForAll("failures") Dsqlsim failure) {
-            failure.run().hasNoViolation().meetsObjectives();
+            check.accept(failure);
+        }
+    }
+
+    /** A property that takes its tries from jqwik's configuration, and draws its seed. */
+    static final class GateWithDefaults {
+        @Provide
+        Arbitrary<Dsqlsim> failures() {
+            return failures;
+        }
+
+        @Property(seed = "1")
+        @AddLifecycleHook(DrawnSeed.class)
+        void meetsItsObjectives(@ForAll("failures") Dsqlsim failure) {
+            check.accept(failure);
+        }
+    }
+
+    /** Removes the stated seed of a property. That seed only keeps {@code .ci/search} from running it. */
+    static final class DrawnSeed implements AroundPropertyHook {
+        @Override
+        public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
+            context.attributes().setSeed(null);
+            return property.execute();
         }
     }
 
     private static Optional<Throwable> property(Path system, String kind) {
         failures = AnyScenario.failuresOf(Dsqlsim.scenario(system.toString()), kind);
+        check = failure -> failure.run().hasNoViolation().meetsObjectives();
+        return execute(Gate.class);
+    }
+
+    /** Returns the tries of a property, without running them. */
+    private static List<Dsqlsim> triesOf(Class<?> gate, Arbitrary<Dsqlsim> arbitrary) {
+        List<Dsqlsim> tries = new ArrayList<>();
+        failures = arbitrary;
+        check = tries::add;
+        assertThat(execute(gate)).isEmpty();
+        return tries;
+    }
+
+    private static Optional<Throwable> execute(Class<?> gate) {
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
         LauncherFactory.create()
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
-                                .selectors(selectClass(Gate.class))
+                                .selectors(selectClass(gate))
                                 .configurationParameter("jqwik.database", "")
+                                .configurationParameter("jqwik.tries.default", "4")
                                 .build(),
                         listener);
         assertThat(listener.getSummary().getTestsStartedCount()).isOne();
@@ -186,7 +239,10 @@ class KeptCounterexampleTest {
     @Test
     void aPropertyKeepsADuplicate() throws IOException {
         Throwable miss = property(system(PAYS_TWICE), "zone").orElseThrow();
-        assertThat(miss.getMessage()).hasLineCount(1).contains(DuplicateBan.CAUSE);
+        assertThat(miss.getMessage())
+                .hasLineCount(1)
+                .contains(DuplicateBan.CAUSE)
+                .containsPattern("duplicates == 0. Result: [1-9]");
         assertThat(miss.getCause()).hasMessageContaining("Expectation missed: duplicates == 0");
         executeKeepCommand(miss.getCause().getMessage());
 
@@ -196,12 +252,72 @@ class KeptCounterexampleTest {
     }
 
     @Test
-    @Tag("long")
-    void aPropertyWithTooFewTriesFails() throws IOException {
+    void keptFilesRunInAdditionToTheTries() throws IOException {
+        Dsqlsim system = Dsqlsim.scenario(system(FIXED).toString());
+        List<Dsqlsim> generated = triesOf(Gate.class, AnyScenario.failuresOf(system, "zone"));
+        assertThat(generated).hasSize(2);
         for (int seed = 1; seed <= 3; seed++) {
             keep(seed + ".yaml", "seed: " + seed + "\nfaults: [{id: zone, at: 15s, zone-outage: eu-west-1b}]");
         }
-        assertThat(property(system(FIXED), "migration").orElseThrow()).hasMessageContaining("only 2 of 3");
+        Arbitrary<Dsqlsim> withKept = AnyScenario.failuresOf(system, "zone");
+
+        List<Dsqlsim> all = triesOf(Gate.class, withKept);
+        assertThat(all.subList(0, 3)).extracting(each -> each.read().seed()).containsExactly(1L, 2L, 3L);
+        assertThat(all.subList(3, all.size())).hasToString(generated.toString());
+
+        Arbitrary<Dsqlsim> nested = Arbitraries.integers().flatMap(_ -> withKept);
+        for (Arbitrary<Dsqlsim> each : List.of(withKept, nested)) {
+            assertThat(triesOf(GateWithDefaults.class, each))
+                    .extracting(tried -> tried.label().orElseThrow().startsWith("kept"))
+                    .containsExactly(true, true, true, false, false, false, false);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aPropertyThatSkipsAKeptFileFails() throws IOException {
+        keep("zone.yaml", "{seed: 1, faults: [{id: zone, at: 15s, zone-outage: eu-west-1b}]}");
+        failures = AnyScenario.failuresOf(Dsqlsim.scenario(system(FIXED).toString()), "migration")
+                .filter(each -> !each.label().orElseThrow().startsWith("kept"));
+        check = Dsqlsim::run;
+        assertThat(execute(Gate.class).orElseThrow()).hasMessageContaining("only 0 of 1");
+    }
+
+    @Test
+    void aRenamedScenarioFailsUntilItsFolderFollows() throws IOException {
+        Path old = Files.createDirectories(folder.resolve("old.counterexamples"));
+        CommandAnswer answer = explore(FIXED, "migration");
+        assertThat(answer.status()).isOne();
+        assertThat(answer.text().replaceAll("\\s+", " ")).contains("old.counterexamples belongs to no scenario");
+        assertThatThrownBy(this::firstFailure).hasMessageContaining(old + " belongs to no scenario");
+
+        Files.move(old, folder.resolve("mine.counterexamples"));
+        assertThat(explore(FIXED, "migration").status()).isZero();
+    }
+
+    @Test
+    void aKeptFileInAJarFailsBothGatesWithItsFigure() throws IOException {
+        Path jar = folder.resolve("systems.jar");
+        try (FileSystem files = FileSystems.newFileSystem(jar, Map.of("create", "true"))) {
+            Files.writeString(files.getPath("packed.yaml"), FIXED.replace("zone: {rto: 100s}", "zone: {rto: 2s}"));
+            Files.writeString(
+                    Files.createDirectory(files.getPath("packed.counterexamples")).resolve("zone.yaml"),
+                    "{seed: 1, faults: [{id: zone, at: 15s, zone-outage: eu-west-1a}]}");
+        }
+        ClassLoader usual = Thread.currentThread().getContextClassLoader();
+        try (URLClassLoader loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, usual)) {
+            Thread.currentThread().setContextClassLoader(loader);
+            Throwable ofProperty = property(Path.of("packed.yaml"), "migration").orElseThrow();
+            SearchOutcome search = Dsqlsim.scenario("packed.yaml").explore(1, 1, "migration");
+            for (Throwable miss : List.of(ofProperty, assertThrows(AssertionError.class, search::meetsObjectives))) {
+                assertThat(miss.getMessage())
+                        .hasLineCount(1)
+                        .contains("systems.jar!/packed.counterexamples/zone.yaml")
+                        .containsPattern("RTO .* at most 2 s. Result: [0-9.]+ s");
+            }
+        } finally {
+            Thread.currentThread().setContextClassLoader(usual);
+        }
     }
 
     @Test
@@ -296,8 +412,9 @@ class KeptCounterexampleTest {
     @Test
     void aRunFailsItsObjectivesOnADuplicate() {
         String fault = "{at: 10s, for: 10s, zone-outage: eu-west-1b}";
-        assertThatThrownBy(() -> Dsqlsim.yaml(PAYS_TWICE).with(fault).run().meetsObjectives())
+        assertThatThrownBy(() ->
+                        Dsqlsim.yaml(OneSeed.scenario(PAYS_TWICE)).with(fault).run().meetsObjectives())
                 .hasMessageContaining("Expectation missed: duplicates == 0");
-        Dsqlsim.yaml(FIXED).with(fault).run().meetsObjectives();
+        Dsqlsim.yaml(OneSeed.scenario(FIXED)).with(fault).run().meetsObjectives();
     }
 }

@@ -25,14 +25,14 @@ public final class KeptFailure implements GeneratedFailure {
     private static final String NO_EFFECT = "The failure no longer fits the system, because it tests nothing";
     private static final String UNCONFIRMED = "Its own seed passes, but the pass is not confirmed";
 
-    private final Path file;
+    private final String file;
     private final VariedFailure failure;
 
     /** The error for a file whose failure cannot run in today's system. */
-    public static final class UnfitFailure extends Exception {
+    static final class UnfitFailure extends Exception {
         private static final long serialVersionUID = 1;
 
-        UnfitFailure(Path file, String reason, Exception cause) {
+        UnfitFailure(String file, String reason, Exception cause) {
             super(
                     "The kept counterexample " + file + " no longer fits the system: " + reason
                             + ". Edit its 'faults', or delete the file",
@@ -40,21 +40,21 @@ public final class KeptFailure implements GeneratedFailure {
         }
     }
 
-    private KeptFailure(Path file, VariedFailure failure) {
+    private KeptFailure(String file, VariedFailure failure) {
         this.file = file;
         this.failure = failure;
     }
 
-    /** Reads a file of a system's folder. */
-    public static KeptFailure read(Scenario system, Path file) throws UnfitFailure {
+    /** Reads a file of a system's folder. Messages call it {@code name}. */
+    static KeptFailure read(Scenario system, Path file, String name) throws UnfitFailure {
         try {
             String text = TextInput.read(file, Document.LENGTH_MAX);
-            return new KeptFailure(file, new KeptScenario(new FailureGenerator(system, List.of())).rebuild(text));
+            return new KeptFailure(name, new KeptScenario(new FailureGenerator(system, List.of())).rebuild(text));
         } catch (InvalidScenario e) {
             throw new UnfitFailure(
-                    file, e.problems().stream().map(Problem::message).collect(Collectors.joining("; ")), e);
+                    name, e.problems().stream().map(Problem::message).collect(Collectors.joining("; ")), e);
         } catch (TextInput.UnreadableText | IllegalArgumentException e) {
-            throw new UnfitFailure(file, e.getMessage(), e);
+            throw new UnfitFailure(name, e.getMessage(), e);
         }
     }
 

@@ -3,8 +3,6 @@ package dsqlsim.explore;
 import com.google.common.collect.Streams;
 import dsqlsim.explore.generator.Draft;
 import dsqlsim.run.conclude.Reproduction;
-import dsqlsim.scenario.Scenario;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
@@ -18,17 +16,26 @@ import java.util.stream.Stream;
 public record KeptFolder(Path path) {
     private static final String SUFFIX = ".counterexamples";
 
-    /** Returns the folder beside a system's file. A system without a file has one in the working folder, with its name. */
-    public static KeptFolder of(Scenario system) {
-        String loaded = system.source().path().replace(File.separatorChar, '/');
-        // A build copies its resources, and keeps the copies of deleted files.
-        String source = loaded.replaceFirst("(target/test-classes|build/resources/test)/", "src/test/resources/")
-                .replaceFirst("(target/classes|build/resources/main)/", "src/main/resources/");
-        return Stream.of(source, loaded)
-                .filter(each -> Files.isRegularFile(Path.of(each)))
-                .findFirst()
-                .map(file -> new KeptFolder(Path.of(file.replaceFirst("\\.ya?ml$", "") + SUFFIX)))
-                .orElseGet(() -> new KeptFolder(Path.of(plain(system.name()) + SUFFIX)));
+    static KeptFolder beside(Path file) {
+        return new KeptFolder(file.resolveSibling(file.getFileName().toString().replaceFirst("\\.ya?ml$", "") + SUFFIX));
+    }
+
+    /** Returns the folder of a system without a file. */
+    static KeptFolder named(Path parent, String system) {
+        return new KeptFolder(parent.resolve(plain(system) + SUFFIX));
+    }
+
+    /** Returns the folders of counterexamples in a folder that are {@link #beside} no file. Hidden ones are omitted. */
+    static List<Path> withoutScenarioIn(Path parent) throws IOException {
+        try (Stream<Path> all = Files.list(parent)) {
+            return all.filter(each -> each.toString().endsWith(SUFFIX) && !isIgnored(each.getFileName()))
+                    .filter(each -> Stream.of(".yaml", ".yml", "")
+                            .map(end -> each.getFileName().toString().replaceFirst("\\.\\w+$", end))
+                            .map(each::resolveSibling)
+                            .noneMatch(file -> Files.isRegularFile(file) && beside(file).path.equals(each)))
+                    .sorted()
+                    .toList();
+        }
     }
 
     private static String plain(String name) {

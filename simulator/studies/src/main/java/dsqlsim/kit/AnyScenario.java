@@ -2,12 +2,8 @@ package dsqlsim.kit;
 
 import dsqlsim.explore.Exploration;
 import dsqlsim.explore.GeneratedFailure.SystemFailures;
-import dsqlsim.explore.KeptFailure;
-import dsqlsim.explore.KeptFailure.UnfitFailure;
-import dsqlsim.explore.KeptFolder;
+import dsqlsim.explore.KeptCounterexamples;
 import dsqlsim.scenario.Scenario;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,7 +23,7 @@ public final class AnyScenario {
 
     /**
      * Generates failures of a system that its objectives cover, as {@code explore --objectives} does. Each runs until its outcome is known.
-     * The system's kept counterexamples come first.
+     * The system's kept counterexamples come first, in addition to the property's tries.
      * Use {@link Dsqlsim#estimated} for a heavy load.
      *
      * @param kinds the kinds of failure, such as {@code zone} or {@code lossy-link}. Default: all.
@@ -36,23 +32,16 @@ public final class AnyScenario {
     public static Arbitrary<Dsqlsim> failuresOf(Dsqlsim system, String... kinds) {
         Scenario scenario = system.readAndWarn();
         SystemFailures failures = Exploration.failures(scenario, List.of(kinds));
-        List<KeptFailure> kept = kept(scenario);
+        KeptCounterexamples kept = system.readKept(scenario);
+        if (!kept.errors().isEmpty()) {
+            throw new AssertionError(String.join(". ", kept.errors()) + ".");
+        }
         // jqwik's size is the number of tries. A sequence must continue if jqwik asks for its generator again.
         Map<Integer, FailureSequence> sequences = new ConcurrentHashMap<>();
-        return Arbitraries.fromGeneratorWithSize(
-                size -> sequences.computeIfAbsent(size, tries -> new FailureSequence(scenario, failures, kept, tries)));
-    }
-
-    private static List<KeptFailure> kept(Scenario system) {
-        List<KeptFailure> kept = new ArrayList<>();
-        for (Path file : KeptFolder.of(system).files()) {
-            try {
-                kept.add(KeptFailure.read(system, file));
-            } catch (UnfitFailure e) {
-                throw new AssertionError(e.getMessage() + ".");
-            }
-        }
-        return kept;
+        return Arbitraries.fromGeneratorWithSize(size -> {
+            KeptTriesHook.current().add(kept.failures(), size);
+            return sequences.computeIfAbsent(size, tries -> new FailureSequence(scenario, failures, kept, tries));
+        });
     }
 
     /** Generates all kinds except the given ones, whose risk you accept. */

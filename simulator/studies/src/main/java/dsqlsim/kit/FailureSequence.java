@@ -3,7 +3,9 @@ package dsqlsim.kit;
 import dsqlsim.explore.GeneratedFailure;
 import dsqlsim.explore.GeneratedFailure.FailureTry;
 import dsqlsim.explore.GeneratedFailure.SystemFailures;
+import dsqlsim.explore.KeptCounterexamples;
 import dsqlsim.explore.KeptFailure;
+import dsqlsim.explore.KeptFolder;
 import dsqlsim.explore.PassEvidence;
 import dsqlsim.report.DuplicateCommits;
 import dsqlsim.report.SearchResult.KeptTries;
@@ -42,6 +44,7 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
     private final Scenario system;
     private final SystemFailures failures;
     private final List<KeptFailure> kept;
+    private final KeptFolder keptFolder;
 
     /** The lines of {@code expect} that the property's assertions have judged. */
     private final Set<String> judged = new ConcurrentSkipListSet<>();
@@ -57,9 +60,10 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
     /** The number of the next failure. The kept ones have negative numbers. */
     private int number;
 
-    FailureSequence(Scenario system, SystemFailures failures, List<KeptFailure> kept, int tries) {
+    FailureSequence(Scenario system, SystemFailures failures, KeptCounterexamples kept, int tries) {
         this.system = system;
-        this.kept = kept;
+        this.kept = kept.failures();
+        this.keptFolder = kept.folder();
         this.tries = tries;
         this.failures = failures;
     }
@@ -85,22 +89,20 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
         return system;
     }
 
+    KeptFolder keptFolder() {
+        return keptFolder;
+    }
+
     void noteJudged(String line) {
         judged.add(line);
     }
 
     /** Returns the number of sequences with these kept failures that the property began before the one with this seed. */
     private int placeOf(long seed) {
-        List<Object> key = List.of(
-                FailureSequence.class, kept.stream().map(KeptFailure::label).toList());
-        try {
-            Map<Long, Integer> places = Store.<Map<Long, Integer>>getOrCreate(key, Lifespan.PROPERTY, TreeMap::new)
-                    .get();
-            places.putIfAbsent(seed, places.size());
-            return places.get(seed);
-        } catch (JqwikException e) {
-            return 0; // Outside a property, there is no store.
-        }
+        String labels = kept.stream().map(KeptFailure::label).toList().toString();
+        Map<Long, Integer> places = KeptTriesHook.current().places.computeIfAbsent(labels, _ -> new TreeMap<>());
+        places.putIfAbsent(seed, places.size());
+        return places.get(seed);
     }
 
     /** Records the time of a try, or of its exact repetition. Returns a warning the first time that all tries would take over two minutes. */
@@ -144,10 +146,7 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
             if (DuplicateCommits.in(made.result().workloads()) > 0) {
                 evidence.merge(DUPLICATES, 1L, Long::sum);
             }
-            Map<String, Boolean> keptTried = Store.<Map<String, Boolean>>getOrCreate(
-                            KeptFailure.class, Lifespan.PROPERTY, TreeMap::new)
-                    .get();
-            kept.forEach(each -> keptTried.putIfAbsent(each.label(), false));
+            Map<String, Boolean> keptTried = KeptTriesHook.current().tried;
             keptTried.replace(target, true);
             if (tried.isEmpty()) {
                 // jqwik calls this once, after the property has passed.

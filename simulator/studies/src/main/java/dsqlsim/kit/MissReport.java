@@ -19,7 +19,7 @@ final class MissReport extends RuntimeException {
 
     /** Returns the error of a failed assertion, whose message is one line. */
     static AssertionError error(String headline, Supplier<String> explanation) {
-        return new AssertionError(headline, new MissReport(explanation));
+        return new AssertionError(headline.strip().replaceAll("\\R", " "), new MissReport(explanation));
     }
 
     @Override

@@ -4,10 +4,10 @@ import dsqlsim.assess.FailureCell;
 import dsqlsim.explore.GeneratedFailure;
 import dsqlsim.explore.GeneratedFailure.FailureTry;
 import dsqlsim.explore.KeptFailure;
-import dsqlsim.explore.KeptFolder;
 import dsqlsim.kit.RunOutcome.JudgedRun;
 import dsqlsim.kit.RunOutcome.TryOrigin;
 import dsqlsim.render.narrative.Story;
+import dsqlsim.render.summary.Rulings;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SearchResult.SearchFinding;
@@ -99,7 +99,7 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
                         label(),
                         replacesExpect ? List.of() : sequence.system().expectations(),
                         sequence::noteJudged,
-                        () -> isKept() ? "" : BuildFolder.keepLine(ran, KeptFolder.of(sequence.system()))),
+                        () -> isKept() ? "" : BuildFolder.keepLine(ran, sequence.keptFolder())),
                 !tried.screened()
                         ? null
                         : () -> {
@@ -155,7 +155,8 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
     /** Saves a miss at once, because a job can time out while it shrinks or is explained. */
     private AssertionError savedMiss(FailureTry tried) {
         progress("saved", folder(tried).again(0, tried));
-        return MissReport.error(label() + ": " + tried.cause() + ".", () -> message(tried));
+        String figure = Rulings.of(tried.result()).reasons().stream().findFirst().orElse("");
+        return MissReport.error(label() + ": " + tried.cause() + ". " + figure, () -> message(tried));
     }
 
     private BuildFolder folder(FailureTry tried) {
@@ -171,7 +172,7 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
     private String message(FailureTry tried) {
         SearchFinding found =
                 failure.explain(tried, shown -> folder(shown).command(0, shown), step -> progress("confirming", step));
-        String keep = isKept() ? null : folder(tried).keepCommand(0, KeptFolder.of(sequence.system()));
+        String keep = isKept() ? null : folder(tried).keepCommand(0, sequence.keptFolder());
         return String.join("\n", found.lines()) + "\n"
                 + found.with(found.cause(), keep).commands();
     }
