@@ -91,7 +91,7 @@ class MissFilesTest {
                         request,
                         new Totals(),
                         now -> assertThat(Files.exists(file)).isEqualTo(now.violated() > 0))
-                .begin(files(folder), "");
+                .begin(KeptCounterexamples.of(request.base(), null), files(folder), "");
         search.run();
         assertThat(file).content().contains("first-fault");
         search.saved(true);
