@@ -28,7 +28,7 @@ rm dsqlsim.cmd Dockerfile
 modules="$("$jdk/bin/jdeps" --multi-release 25 --ignore-missing-deps --print-module-deps dsqlsim.jar serve/dsqlsim-serve-*.jar serve/xz-*.jar drill/*.jar)"
 "$jdk/bin/jlink" --add-modules "$modules,jdk.charsets,jdk.net,jdk.unsupported" --strip-java-debug-attributes --no-header-files --no-man-pages --output runtime
 # The archive of the JDK's own classes shortens every start.
-runtime/bin/java -XX:+UseSerialGC -Xshare:dump > /dev/null
+env -u JAVA_TOOL_OPTIONS -u JDK_JAVA_OPTIONS -u _JAVA_OPTIONS runtime/bin/java -XX:+UseSerialGC -Xshare:dump > /dev/null
 
 chmod -R u+w,go+rX .
 tar -czf "$work/archive" -C "$work" "$name"

@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -22,9 +24,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The launcher's choice of Java and of a class cache changes no result. */
+/** The launcher's choice of Java, of a collector and of a class cache changes no result. */
 class LauncherTest {
+    /** A Java that writes a class cache, and prints its arguments. */
+    private static final String CACHING_JAVA = """
+            case "$*" in *AOTMode=create*)
+                echo created >> "$JAVA_HOME/log"
+                for each; do case "$each" in -XX:AOTCache=*) echo classes > "${each#*=}" ;; esac; done
+            esac
+            echo "$*"
+            """;
+
     /** An older Java would exit with 1, as a failed scenario does. */
     @ParameterizedTest
     @CsvSource({"1.8.0_452, 70, Java 25 or newer", "17.0.15, 70, has 17.0.15", "25.0.3, 0, started", "26, 0, started"})
@@ -60,18 +72,74 @@ class LauncherTest {
     @Test
     void aJarFromTheFutureGetsItsCacheOnlyOnce(@TempDir Path folder) throws Exception {
         Files.setLastModifiedTime(Files.createFile(folder.resolve("dsqlsim.jar")), FileTime.from(36_500, DAYS));
-        writeTool(folder, "java", """
-                case "$*" in *AOTMode=create*)
-                    echo created >> "$JAVA_HOME/log"
-                    for each; do case "$each" in -XX:AOTCache=*) echo classes > "${each#*=}" ;; esac; done
-                esac
-                echo "$*"
-                """);
+        writeTool(folder, "java", CACHING_JAVA);
 
         assertLaunch(folder, 0, "-XX:AOTCache=");
         assertLaunch(folder, 0, "-XX:AOTCache=");
 
         assertThat(folder.resolve("tools/log")).hasContent("created");
+    }
+
+    @Test
+    void aDamagedCacheAndThatOfAnotherJarAreReplaced(@TempDir Path folder) throws Exception {
+        Path jar = Files.setLastModifiedTime(Files.createFile(folder.resolve("dsqlsim.jar")), FileTime.fromMillis(0));
+        writeTool(folder, "java", CACHING_JAVA);
+        assertLaunch(folder, 0, "-XX:AOTCache=");
+
+        Path cache = Files.writeString(cacheIn(folder), "CLASSES\n");
+        assertLaunch(folder, 0, "-XX:AOTCache=");
+        assertThat(cache).hasContent("classes");
+
+        Files.setLastModifiedTime(Files.writeString(jar, "new"), FileTime.fromMillis(0));
+        assertLaunch(folder, 0, "-XX:AOTCache=");
+        assertThat(cacheIn(folder)).isNotEqualTo(cache);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "serve", "drill"})
+    void everyCommandYieldsToTheUsersOptions(String command, @TempDir Path folder) throws Exception {
+        Files.createFile(folder.resolve("dsqlsim.jar"));
+        Files.createDirectory(folder.resolve("serve"));
+        writeTool(folder, "java", """
+                case "$JAVA_TOOL_OPTIONS $*" in *G1GC*SerialGC* | -Xmx4gb*) echo refused; exit 1 ;; esac
+                """ + CACHING_JAVA);
+        Files.writeString(folder.resolve("tools/release"), "JAVA_VERSION=\"25\"\n");
+
+        assertThat(launchStub(folder, command, "", 0)).contains("SerialGC");
+        assertThat(launchStub(folder, command, "-Xmx4g", 0)).contains("SerialGC");
+        assertThat(launchStub(folder, command, "-XX:+UseG1GC", 0)).contains("dsqlsim.jar").doesNotContain("SerialGC");
+        assertThat(launchStub(folder, command, "-Xmx4gb", 70)).contains("does not start", "refused");
+    }
+
+    /** The option for shared classes keeps the launcher from creating a cache. */
+    @ParameterizedTest
+    @Tag("slow")
+    @CsvSource({
+        "JAVA_TOOL_OPTIONS, -XX:+UseG1GC, 0, old",
+        "JDK_JAVA_OPTIONS, -XX:+UseZGC, 0, old",
+        "_JAVA_OPTIONS, -XX:+UseParallelGC, 0, old",
+        "JAVA_TOOL_OPTIONS, -Xmx4gb, 70, Invalid maximum heap size"
+    })
+    void aRealJavaStartsOrExitsWith70(String variable, String option, int status, String output, @TempDir Path folder)
+            throws Exception {
+        writeJar(folder, OldProgram.class);
+        Map<String, String> environment =
+                Map.of("JAVA_HOME", System.getProperty("java.home"), variable, option + " -Xshare:auto");
+        assertThat(launch(folder, "run", environment, status)).contains(output).doesNotContain("[warning]");
+    }
+
+    @Test
+    @Tag("slow")
+    void aDamagedJarExitsWith70(@TempDir Path folder) throws Exception {
+        Files.writeString(folder.resolve("dsqlsim.jar"), "damaged");
+        assertThat(launch(folder, "run", Map.of("JAVA_HOME", System.getProperty("java.home")), 70))
+                .contains("corrupt jarfile");
+    }
+
+    private static Path cacheIn(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(each -> each.toString().endsWith(".aot")).collect(onlyElement());
+        }
     }
 
     private static void writeTool(Path folder, String name, String script) throws IOException {
@@ -81,36 +149,34 @@ class LauncherTest {
     }
 
     private static void assertLaunch(Path folder, int status, String output) throws Exception {
-        Path launcher = Files.copy(Path.of("../dsqlsim"), folder.resolve("dsqlsim"), REPLACE_EXISTING);
-        ProcessBuilder builder = new ProcessBuilder("bash", launcher.toString(), "--version").redirectErrorStream(true);
-        builder.environment().put("JAVA_HOME", folder.resolve("tools").toString());
-        builder.environment().put("PATH", folder.resolve("tools/bin") + ":" + System.getenv("PATH"));
-        builder.environment().put("DSQLSIM_PREPARE", "1");
+        assertThat(launchStub(folder, "--version", "", status)).contains(output);
+    }
 
-        Process process = builder.start();
-
-        assertThat(new String(process.getInputStream().readAllBytes(), UTF_8)).contains(output);
-        assertThat(process.waitFor()).isEqualTo(status);
+    private static String launchStub(Path folder, String command, String javaOption, int status) throws Exception {
+        Map<String, String> environment = Map.of(
+                "JAVA_HOME", folder.resolve("tools").toString(),
+                "PATH", folder.resolve("tools/bin") + ":" + System.getenv("PATH"),
+                "JAVA_TOOL_OPTIONS", javaOption);
+        return launch(folder, command, environment, status);
     }
 
     /** Java 25 would run the classes of the replaced jar, whose time an unpacked archive restores. */
     @Test
-    @Tag("slow")
-    void aCacheIsUsedOnlyWithItsOwnJar(@TempDir Path folder) throws Exception {
-        Files.copy(Path.of("../dsqlsim"), folder.resolve("dsqlsim"));
+    @Tag("long")
+    void aCacheIsUsedOnlyWholeAndWithItsOwnJar(@TempDir Path folder) throws Exception {
         writeJar(folder, OldProgram.class);
         Path log = folder.resolve("loaded");
 
-        assertThat(launch(folder, "-Xlog:class+load:file=" + log)).endsWith("old\n");
+        assertThat(launch(folder, "-XX:+UseG1GC -Xlog:class+load:file=" + log)).endsWith("old\n");
         assertThat(log).content().contains("OldProgram source: shared objects file");
         assertThat(launch(folder, "-Xshare:off")).endsWith("old\n");
 
-        Path cache;
-        try (Stream<Path> files = Files.list(folder)) {
-            cache = files.filter(each -> each.toString().endsWith(".aot")).collect(onlyElement());
-        }
+        // The end of a cache has the objects, which Java's own verification cannot skip.
+        Path cache = cacheIn(folder);
+        byte[] bytes = Files.readAllBytes(cache);
+        Arrays.fill(bytes, bytes.length - 100_000, bytes.length, (byte) 0);
         Files.delete(cache);
-        Files.writeString(cache, "damaged");
+        Files.write(cache, bytes);
         assertThat(launch(folder, "-Xmx64m")).endsWith("old\n").hasLineCount(2);
 
         writeJar(folder, NewProgram.class);
@@ -132,15 +198,23 @@ class LauncherTest {
         Files.setLastModifiedTime(file, FileTime.fromMillis(0));
     }
 
-    private static String launch(Path folder, String javaOption) throws IOException, InterruptedException {
-        ProcessBuilder builder =
-                new ProcessBuilder("bash", "dsqlsim").directory(folder.toFile()).redirectErrorStream(true);
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("JAVA_TOOL_OPTIONS", javaOption);
+    private static String launch(Path folder, String javaOption) throws Exception {
+        return launch(
+                folder, "run", Map.of("JAVA_HOME", System.getProperty("java.home"), "JAVA_TOOL_OPTIONS", javaOption), 0);
+    }
+
+    private static String launch(Path folder, String command, Map<String, String> environment, int status)
+            throws Exception {
+        Files.copy(Path.of("../dsqlsim"), folder.resolve("dsqlsim"), REPLACE_EXISTING);
+        ProcessBuilder builder = new ProcessBuilder("bash", "dsqlsim", command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true);
+        builder.environment().keySet().removeIf(name -> name.endsWith("_OPTIONS"));
+        builder.environment().putAll(environment);
         builder.environment().put("DSQLSIM_PREPARE", "1");
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
+        assertThat(process.waitFor()).as(output).isEqualTo(status);
         return output;
     }
 
