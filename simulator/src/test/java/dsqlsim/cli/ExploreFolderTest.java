@@ -60,6 +60,7 @@ class ExploreFolderTest {
     }
 
     @Test
+    @Tag("long")
     void aViolationOfAnotherModelKeepsItsFile() throws IOException {
         String options = "--bug no-conflict-check --threads 1";
         assertThat(explore(options)).as(printed).isEqualTo(3);

@@ -333,12 +333,17 @@ class KeptCounterexampleTest {
             message = assertThrows(AssertionError.class, firstFailure().run()::meetsObjectives)
                     .getMessage();
         }
-        assertThat(message).contains("Its own seed passes");
+        assertThat(message).contains("Its own seed passes", "duplicates == 0").hasLineCount(1);
+    }
+
+    @Test
+    void aFailureWithoutItsTargetFails() throws IOException {
+        aFailureThatDoesNotFitFails("{seed: 1, faults: [{at: 15s, zone-outage: us-east-1a}]}", "us-east-1a");
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource(delimiter = '|', textBlock = """
-            {seed: 1, faults: [{at: 15s, zone-outage: us-east-1a}]}  | us-east-1a
             {seed: 1, faults: [{at: 15s, region-outage: eu-west-1}]} | no objective covers
             {seed: x, faults: [{at: 15s, zone-outage: eu-west-1a}]}  | x
             {seed: 1, faults: [7]}                                   | expected the keys

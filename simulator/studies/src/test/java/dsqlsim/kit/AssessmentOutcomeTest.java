@@ -3,7 +3,6 @@ package dsqlsim.kit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dsqlsim.testing.FullOnly;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +21,7 @@ class AssessmentOutcomeTest {
         """);
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aFailedAssertionNamesTheCauseAndTheRemedy() {
         AssessmentOutcome outcome = MACHINE.assess();
         assertThatThrownBy(outcome::meetsObjectives).hasMessageContainingAll("no recent log is archived", "Remedy: ");
@@ -36,7 +35,7 @@ class AssessmentOutcomeTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aSystemThatMeetsItsObjectivesHasNoRemedy() {
         AssessmentOutcome outcome = Dsqlsim.yaml("""
             dsqlsim: 1

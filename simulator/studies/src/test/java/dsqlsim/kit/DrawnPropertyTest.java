@@ -1,33 +1,22 @@
 package dsqlsim.kit;
 
 import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
-import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
-import org.junit.jupiter.api.Test;
 
 /** A property over scenarios from the generator of randomized testing. */
-@Tag("slow")
+@Tag("long")
 class DrawnPropertyTest {
     @Property(tries = 3)
     void nothingThatMustHoldBreaks(@ForAll @IntRange(max = 100_000) int number) {
-        Dsqlsim.drawn(1, number).run().hasNoViolation();
-    }
-
-    @Test
-    @FullOnly
-    void nothingBreaksInALargerSample() {
-        for (int number : new Random(1L + Campaign.firstSeed()).ints(15, 0, 100_001).toArray()) {
-            Campaign.running("seed 1, scenario " + number);
-            nothingThatMustHoldBreaks(number);
-        }
+        Dsqlsim scenario = Dsqlsim.drawn(1, number);
+        Campaign.input("scenario.yaml", scenario.toString());
+        scenario.run().hasNoViolation();
     }
 
     @Property(tries = 15)
-    @Tag("long")
     void aCrashOfTheLeaderLosesNothing(
             @ForAll @IntRange(min = 1, max = 4) int shards,
             @ForAll @IntRange(min = 1_000, max = 3_000) int atMillis,

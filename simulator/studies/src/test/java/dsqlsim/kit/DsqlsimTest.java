@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Collections2;
 import dsqlsim.report.RunResult.RunVerdict;
+import dsqlsim.testing.OneSeed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated // One test replaces System.out.
 class DsqlsimTest {
-    private static final Dsqlsim SMALL = Dsqlsim.yaml("""
+    private static final Dsqlsim SMALL = Dsqlsim.yaml(OneSeed.scenario("""
             dsqlsim: 1
             duration: 5s
             topology: {architecture: dsql-single-region, regions: [us-east-1]}
@@ -36,7 +37,7 @@ class DsqlsimTest {
               - {name: orders, arrivals: 50/s, transactions: {reads: 1, writes: 1}, keys: {space: 20}}
             faults:
               - {id: first, at: 1s, for: 200ms, crash: {role: storage, zone: us-east-1a}}
-            """);
+            """));
 
     @Test
     void aScenarioIsRunAndAskedAbout() {
@@ -114,7 +115,7 @@ class DsqlsimTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aMetricHasTheNamesOfExpectAndExplainsAMissingValue() {
         RunOutcome outcome = SMALL.set("warmup", "200ms").run();
         assertThat(outcome.metric("throughput during after")).isBetween(30.0, 70.0);
@@ -150,6 +151,7 @@ class DsqlsimTest {
     void whatTheCommandLineCallsMissedPassesNoAssertion() {
         RunOutcome outcome = SMALL.set("objectives", "{zone: {rto: 1ms, rpo: 0s}, infrastructure: {rto: 1ms, rpo: 0s}}")
                 .with("{id: dark, at: 2s, for: 1500ms, crash: {role: adjudicator}}")
+                .set("workload.0.arrivals", "10/s")
                 .run();
         assertThat(outcome.result().verdict()).isEqualTo(RunVerdict.MISSED);
         assertThatThrownBy(outcome::meetsObjectives)

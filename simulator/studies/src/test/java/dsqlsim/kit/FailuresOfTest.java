@@ -36,6 +36,7 @@ class FailuresOfTest {
     private static final Dsqlsim SOUND = Dsqlsim.scenario("src/test/resources/dsqlsim/kit/mine.yaml");
 
     @Example
+    @Tag("long")
     void aMissShrinksToOneFaultAndIsExplained() {
         Dsqlsim flawed = SOUND.set("workload.0.application", "{}").set("application.accelerator-delay", "9s");
         Shrinkable<Dsqlsim> found = AnyScenario.failuresOf(flawed, "second-fault").generator(1).stream(new Random(1))
@@ -127,6 +128,7 @@ class FailuresOfTest {
     }
 
     @Example
+    @Tag("long")
     void flatMapReachesTheSameKinds() {
         Arbitrary<Dsqlsim> failures = AnyScenario.failuresOf(SOUND);
         Function<Arbitrary<Dsqlsim>, Set<String>> ids = arbitrary -> arbitrary.generator(1).stream(new Random(1))

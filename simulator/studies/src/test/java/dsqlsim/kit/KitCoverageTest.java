@@ -26,7 +26,7 @@ class KitCoverageTest {
     }
 
     @Example
-    @Tag("slow")
+    @Tag("long")
     void generatedFaultsIncludeTheLossOfARegion() {
         String loss = AnyScenario.fault().generator(1_000).stream(new Random(1))
                 .map(Shrinkable::value)

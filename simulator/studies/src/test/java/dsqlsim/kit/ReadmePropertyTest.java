@@ -9,7 +9,7 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** The properties of README.md and java-api.md. {@code DocumentationTest} checks that they have the same text. */
-@Tag("slow")
+@Tag("long")
 class ReadmePropertyTest {
     private static final String MINE = "src/test/resources/dsqlsim/kit/mine.yaml";
 

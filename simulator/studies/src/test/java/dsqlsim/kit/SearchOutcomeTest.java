@@ -18,6 +18,7 @@ class SearchOutcomeTest {
     private static final Dsqlsim SOUND = Dsqlsim.scenario(MINE);
 
     @Test
+    @Tag("long")
     void aPassNamesTheCommandThatRepeatsIt() {
         SearchOutcome outcome = SOUND.explore(3, 7, "-flapping").meetsObjectives();
         assertThat(outcome.result().verdict()).isEqualTo(Verdict.MET);
@@ -55,6 +56,7 @@ class SearchOutcomeTest {
     }
 
     @Test
+    @Tag("long")
     void theSearchNeedsNoJqwik() throws ReflectiveOperationException {
         Class<?> kit = new WithoutJqwik().loadClass(Dsqlsim.class.getName());
         Object system = kit.getMethod("scenario", String.class).invoke(null, MINE);
