@@ -199,8 +199,8 @@ class LauncherTest {
     }
 
     private static String launch(Path folder, String javaOption) throws Exception {
-        return launch(
-                folder, "run", Map.of("JAVA_HOME", System.getProperty("java.home"), "JAVA_TOOL_OPTIONS", javaOption), 0);
+        String home = System.getProperty("java.home");
+        return launch(folder, "run", Map.of("JAVA_HOME", home, "JAVA_TOOL_OPTIONS", javaOption), 0);
     }
 
     private static String launch(Path folder, String command, Map<String, String> environment, int status)

@@ -19,8 +19,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The counterexamples that a gate must try for one system. They are beside the source of its file. A system without such a source
- * keeps them in the working folder, and also has those beside its file in a jar or in a build's output.
+ * The counterexamples that a gate must try for one system. They are beside the source of its file. A system without
+ * such a source keeps them in the working folder, and also has those beside its file in a jar or in a build's output.
  */
 public final class KeptCounterexamples {
     private final Scenario system;
@@ -43,8 +43,9 @@ public final class KeptCounterexamples {
         boolean packed = resource != null && !resource.getProtocol().equals("file");
         boolean hasFile = !packed && Files.isRegularFile(loaded);
         boolean copied = resource != null || BuildOutput.contains(loaded, working);
-        Optional<Path> source =
-                hasFile ? BuildOutput.sourceOf(loaded).or(() -> Optional.of(loaded).filter(_ -> !copied)) : Optional.empty();
+        Optional<Path> source = BuildOutput.sourceOf(loaded)
+                .or(() -> copied ? Optional.empty() : Optional.of(loaded))
+                .filter(_ -> hasFile);
         KeptFolder named = KeptFolder.named(working, system.name());
         folder = source.map(KeptFolder::beside).orElse(named);
         if (packed) {

@@ -17,7 +17,8 @@ public record KeptFolder(Path path) {
     private static final String SUFFIX = ".counterexamples";
 
     static KeptFolder beside(Path file) {
-        return new KeptFolder(file.resolveSibling(file.getFileName().toString().replaceFirst("\\.ya?ml$", "") + SUFFIX));
+        String name = file.getFileName().toString().replaceFirst("\\.ya?ml$", "");
+        return new KeptFolder(file.resolveSibling(name + SUFFIX));
     }
 
     /** Returns the folder of a system without a file. */

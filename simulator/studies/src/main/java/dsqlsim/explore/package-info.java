@@ -10,7 +10,8 @@
  *
  * <p>For a user's system, {@code FailureGenerator} adds the failures, and {@code ObjectiveSearch} judges the objectives.
  * {@code TryScreen} saves the exact run of a clear pass, and {@code MissFiles} keeps each finding on disk while it shrinks.
- * {@code KeptCounterexamples} finds the user's counterexamples, and {@code KeptFailure} runs one against today's system.
+ * {@code KeptCounterexamples} finds the user's counterexamples.
+ * {@code KeptFailure} runs one against today's system.
  *
  * <p>{@code Totals} sums the runs, {@code StateFile} stores them for a resume, and {@code ExploreReport} prints them. {@code ViolationFile}
  * writes a shrunk scenario. {@code KillTable} lists the check that detects each planted bug.

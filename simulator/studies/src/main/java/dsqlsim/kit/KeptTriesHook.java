@@ -18,8 +18,8 @@ import net.jqwik.api.lifecycle.TryExecutor;
 import net.jqwik.api.lifecycle.TryLifecycleContext;
 
 /**
- * Gives a property one further try for each kept counterexample. jqwik fixes the number of tries before it asks for a generator, so
- * this hook stops such a property before its first try, and starts it again. jqwik loads this class as a service.
+ * Gives a property one further try for each kept counterexample. jqwik fixes the number of tries before it asks for a
+ * generator, so this hook stops such a property before its first try, and starts it again. jqwik loads it as a service.
  */
 public final class KeptTriesHook implements AroundPropertyHook, AroundTryHook {
     /** Orders this hook inside all others for a property, and outside them for a try. They therefore see no restart. */
