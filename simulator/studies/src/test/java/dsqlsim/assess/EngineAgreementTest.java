@@ -1,7 +1,6 @@
 package dsqlsim.assess;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.assess.advice.Assessments;
@@ -22,21 +21,22 @@ import dsqlsim.run.play.Options;
 import dsqlsim.scenario.Architectures;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.Campaign;
-import java.util.ArrayList;
+import dsqlsim.testing.FullCheck;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.List;
 import java.util.Random;
 import org.assertj.core.data.Offset;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands give one answer to one failure, or name the reason for a difference. */
 @Tag("slow")
 class EngineAgreementTest {
-    private static final String SHARE = Campaign.isFull() ? "measure.pass-share=95%" : Assessments.FEW_RUNS;
+    private static final String DEFAULT_SHARE = "measure.pass-share=95%";
 
     private static final String SYSTEM = """
             dsqlsim: 1
@@ -67,9 +67,10 @@ class EngineAgreementTest {
     }
 
     /** Returns the common verdict. */
-    private static Verdict assertAgreement(String text, Architecture architecture) throws InterruptedException {
-        WorstCase compared = compared(Assessments.read(text, SHARE), architecture);
-        SystemFile own = Assessments.system(text, SHARE);
+    private static Verdict assertAgreement(String text, Architecture architecture, String passShare)
+            throws InterruptedException {
+        WorstCase compared = compared(Assessments.read(text, passShare), architecture);
+        SystemFile own = Assessments.system(text, passShare);
         TargetTrial cell = Assessments.firstTarget(
                 own.architecture().equals(architecture)
                         ? own
@@ -134,20 +135,24 @@ class EngineAgreementTest {
         assertThat(share.reason()).as(subject).isEqualTo(RunShare.MARGINAL);
     }
 
+    private static String passShare() {
+        return FullCheck.isRunning() ? DEFAULT_SHARE : Assessments.FEW_RUNS;
+    }
+
     private static Architecture named(String name) {
         return Architectures.find(name).orElseThrow();
     }
 
     @Test
-    @Tag("campaign")
+    @Tag("sampled")
     void clientsOfASingleRegionGetTheSameEndpointsOnAnotherArchitecture() throws InterruptedException {
         String text =
                 SYSTEM.formatted(1, "dsql-single-region", "us-east-2", 3, "", "backup.copy-to: us-east-2", "30s", "0s");
-        assertThat(assertAgreement(text, named("dsql-multi-region"))).isEqualTo(Verdict.MET);
+        assertThat(assertAgreement(text, named("dsql-multi-region"), passShare())).isEqualTo(Verdict.MET);
     }
 
     @Test
-    @Tag("campaign")
+    @Tag("sampled")
     void everyCommandFollowsARestoreToItsEnd() throws InterruptedException {
         String text = SYSTEM.formatted(
                 1,
@@ -158,7 +163,7 @@ class EngineAgreementTest {
                 "self-managed.data-size: 5GB, self-managed.provision: 5m",
                 "7d",
                 "7d");
-        assertThat(assertAgreement(text, named("self-managed"))).isEqualTo(Verdict.MET);
+        assertThat(assertAgreement(text, named("self-managed"), passShare())).isEqualTo(Verdict.MET);
     }
 
     @Test
@@ -175,7 +180,7 @@ class EngineAgreementTest {
 
     @ParameterizedTest
     @CsvSource({"'', MISSED", "', compare.decision-time: 30s', MET"})
-    @Tag("campaign")
+    @Tag("sampled")
     void assessAndRiskHaveOneOperator(String setting, Verdict expected) throws InterruptedException {
         String text = """
                 dsqlsim: 1
@@ -185,11 +190,11 @@ class EngineAgreementTest {
                 settings: {self-managed.standby: async, self-managed.failover: manual%s}
                 objectives: {zone: {rto: 10m, rpo: 1m}}
                 """.formatted(setting);
-        Scenario scenario = Assessments.read(text, SHARE);
+        Scenario scenario = Assessments.read(text, passShare());
         RiskResult risk = new RiskStudy(scenario, 1, 8, List.of())
                 .run(List.of(Port.to(scenario, named("self-managed"))), "", 1, null);
 
-        assertThat(Assessments.firstTarget(Assessments.system(text, SHARE), "zone")
+        assertThat(Assessments.firstTarget(Assessments.system(text, passShare()), "zone")
                         .measured()
                         .verdict())
                 .isEqualTo(expected);
@@ -200,12 +205,12 @@ class EngineAgreementTest {
     }
 
     @Test
-    @Tag("campaign")
-    void compareAndAssessAgreeOnGeneratedSystems() {
+    @Searched(SearchArea.VERDICTS)
+    void compareAndAssessAgreeOnGeneratedSystems() throws InterruptedException {
         List<Architecture> all = Architectures.all();
         Random random = new Random(54L + Campaign.firstSeed());
-        List<Executable> cases = new ArrayList<>();
-        for (int i : Campaign.seeds(Campaign.size(2, 8 * all.size()))) {
+        String passShare = Campaign.isSearch() ? DEFAULT_SHARE : Assessments.FEW_RUNS;
+        for (int i : Campaign.seeds(2)) {
             String region = pick(random, "us-east-1", "us-east-2");
             String routing =
                     ", routing: {failover: [" + (region.equals("us-east-1") ? "us-east-2" : "us-east-1") + "]}";
@@ -223,12 +228,8 @@ class EngineAgreementTest {
                             "backup.copy-to: us-east-2"),
                     pick(random, "2s", "30s", "5m", "4d"),
                     pick(random, "0s", "1m", "3d"));
-            cases.add(() -> {
-                Campaign.running(text);
-                assertAgreement(text, all.get(i % all.size()));
-            });
+            assertAgreement(Campaign.input("scenario.yaml", text), all.get(i % all.size()), passShare);
         }
-        assertAll(cases);
     }
 
     private static String pick(Random random, String... choices) {

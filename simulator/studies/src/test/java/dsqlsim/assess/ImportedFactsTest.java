@@ -12,7 +12,6 @@ import dsqlsim.assess.remedy.ArchitectureMoves;
 import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.Verdict;
-import dsqlsim.testing.FullOnly;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +31,7 @@ class ImportedFactsTest {
             """;
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aPartialScenarioDoesNotPassAndATransactionThatRanOnceIsNotJudged() {
         AssessmentResult result = Assessments.assess(SYSTEM).result();
 

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.assess.advice.Assessments;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.Verdict;
-import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -16,7 +14,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Systems with known faults, through all stages. {@code PlantedFlawsTest} has those that one setting removes. */
-@Tag("slow")
+@Tag("long")
 class KnownFaultsTest {
     private record Known(String system, String kind, List<String> changes) {}
 
@@ -29,7 +27,6 @@ class KnownFaultsTest {
             new Known("single-region", "restore-point", List.of("point-in-time: on", "second region")));
 
     @TestFactory
-    @FullOnly
     @Execution(ExecutionMode.CONCURRENT)
     Stream<DynamicTest> theCauseIsNamedAndTheRemediedFilePasses() {
         return SYSTEMS.stream().map(each -> DynamicTest.dynamicTest(each.system, () -> check(each)));
@@ -41,7 +38,7 @@ class KnownFaultsTest {
     }
 
     private static void check(Known known) {
-        String share = Campaign.isLarge() ? "measure.pass-share=95%" : fewRuns(known);
+        String share = fewRuns(known);
         AssessmentFiles files = Assessments.assess(Assessments.resource(known.system), share);
         AssessmentResult result = files.result();
         assertThat(result.findings().get(0).kind()).isEqualTo(known.kind);

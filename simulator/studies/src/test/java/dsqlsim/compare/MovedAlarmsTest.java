@@ -10,6 +10,8 @@ import dsqlsim.run.play.Options;
 import dsqlsim.scenario.Architectures;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -46,20 +48,20 @@ class MovedAlarmsTest {
             """;
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.VERDICTS)
     void aMovedFileEqualsTheDesignWrittenByHand() {
-        for (int seed : Campaign.seeds(Campaign.size(2, 40, 200))) {
+        for (int seed : Campaign.seeds(2)) {
             SplittableRandom random = new SplittableRandom(seed);
             boolean regional = random.nextInt(3) > 0;
             List<Design> designs = new ArrayList<>(regional ? AFTER_REGION_LOSS : AFTER_ZONE_LOSS);
             Design from = designs.remove(random.nextInt(designs.size()));
             // The heartbeats of DSQL make a long run expensive.
-            designs.removeIf(each -> each.architecture.startsWith("dsql") && !Campaign.isFull());
+            designs.removeIf(each -> each.architecture.startsWith("dsql") && !Campaign.isSearch());
             Design to = designs.get(random.nextInt(designs.size()));
             String system = system(random, regional);
 
-            RunResult moved = run(written(system, from), to);
-            RunResult byHand = run(written(system, to), to);
+            RunResult moved = run(Campaign.input("moved.yaml", written(system, from)), to);
+            RunResult byHand = run(Campaign.input("by-hand.yaml", written(system, to)), to);
 
             String which = "on " + to.architecture + ":\n" + written(system, from);
             assertThat(RunStatus.of(moved)).as(which).isEqualTo(RunStatus.of(byHand));

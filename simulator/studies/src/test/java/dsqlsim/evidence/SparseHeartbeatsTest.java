@@ -14,6 +14,8 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -71,15 +73,17 @@ class SparseHeartbeatsTest {
     private static final double SLOW_PEERS_SECONDS = 20;
 
     private static Scenario read(String topology, String fault, String detector) throws InvalidScenario {
-        return ScenarioReader.read("system.yaml", """
+        String text = """
                 dsqlsim: 1
+                seed: %d
                 duration: 45s
                 warmup: 2s
                 topology: %s
                 settings: {health.detector: %s, backup.dsql-restore-time: 5s, backup.repoint: 1s}
                 workload: [{region: us-east-1, arrivals: 20/s, timeout: 2s, transactions: {reads: 2, writes: 2}}]
                 faults: [{at: 10s, %s}]
-                """.formatted(topology, detector, fault), List.of());
+                """.formatted(1L + Campaign.firstSeed(), topology, detector, fault);
+        return ScenarioReader.read("system.yaml", Campaign.input("scenario.yaml", text), List.of());
     }
 
     @Test
@@ -93,28 +97,21 @@ class SparseHeartbeatsTest {
         }
     }
 
-    /** The short form gives each of the first two faults one of the four combinations of topology and detector. */
+    /** Four rounds through the faults give each fault every combination of topology and detector. */
     @Test
-    @Tag("campaign")
+    @Tag("slow")
+    @Searched(SearchArea.OTHER)
     void bothFormsGiveTheSameDowntime() throws InvalidScenario {
-        List<String> different = new ArrayList<>();
-        for (int i = 0; i < 4 * COMPARED.size(); i++) {
-            String fault = COMPARED.get(i / 4);
-            boolean peers = i % 2 == 1;
-            boolean needsPeers = fault.contains("us-east-2");
-            boolean sampled = i / 4 < 2 && peers == needsPeers && i / 2 % 2 == i / 4 % 2;
-            if (Campaign.isFull() ? peers || !needsPeers : sampled) {
-                Scenario scenario = read(peers ? PEERS : ONE_REGION, fault, i / 2 % 2 == 0 ? "on" : "off");
-                long first = 1L + Campaign.firstSeed();
-                for (long seed = first; seed < first + Campaign.size(1, 5); seed++) {
-                    Campaign.running(fault + ", combination " + i % 4 + ", seed " + seed);
-                    for (String each : differences(scenario, seed)) {
-                        different.add(fault + ", combination " + i % 4 + ", seed " + seed + ": " + each);
-                    }
-                }
-            }
+        for (int number : Campaign.seeds(2)) {
+            String fault = COMPARED.get(number % COMPARED.size());
+            int round = number / COMPARED.size();
+            boolean peers = fault.contains("us-east-2") || round % 4 >= 2;
+            Scenario scenario = read(peers ? PEERS : ONE_REGION, fault, number % 2 == round % 2 ? "on" : "off");
+
+            assertThat(differences(scenario, scenario.seed()))
+                    .as(scenario.source().text())
+                    .isEmpty();
         }
-        assertThat(different).isEmpty();
     }
 
     private static List<String> differences(Scenario scenario, long seed) {

@@ -10,6 +10,8 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.Library;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,37 +93,36 @@ class FailureGeneratorTest {
     }
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.SAFETY)
     void onePassReachesEveryTargetWithValidScenarios() throws InvalidScenario {
+        FailureGenerator generator = new FailureGenerator(bundledSystem(Campaign.firstSeed()), List.of());
+        List<String> labels = new ArrayList<>();
+        for (int number = 0; number < generator.sources().size(); number++) {
+            VariedFailure failure = generator.generate(1L + Campaign.firstSeed(), number);
+            labels.add(failure.label());
+            CheckedRun.read(Campaign.input("scenario.yaml", failure.text()));
+            if (failure.kind().equals("flapping") && !failure.text().contains("for: 1s")) {
+                assertThat(failure.smaller()).anyMatch(each -> each.text().contains("for: 1s"));
+            }
+            for (GeneratedFailure each : failure.smaller()) {
+                CheckedRun.read(each.text());
+                assertThat(each.size()).isLessThan(failure.size());
+            }
+        }
+        assertThat(labels)
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(generator.sources().stream()
+                        .map(each -> each.kind() + ": " + each.target())
+                        .toList());
+    }
+
+    /** Returns the first bundled scenario from a position that can be assessed, with an objective of each type. */
+    private static Scenario bundledSystem(int position) throws InvalidScenario {
         List<String> objectives = List.of(
                 "objectives={application: {rto: 4h}, infrastructure: {rto: 3s}, zone: {rpo: 0s}, region: {rto: 5m}}");
-        int checked = 0;
-        for (String name : Campaign.cases(1, Library.NAMES)) {
-            Campaign.running(name);
-            Scenario system = ScenarioReader.read(name + ".yaml", Library.bundled(name), objectives);
-            if (AssessmentRequest.of(system).refusal().isPresent()) {
-                continue;
-            }
-            FailureGenerator generator = new FailureGenerator(system, List.of());
-            List<String> labels = new ArrayList<>();
-            for (int number = 0; number < generator.sources().size(); number++) {
-                VariedFailure failure = generator.generate(1L + Campaign.firstSeed(), number);
-                labels.add(failure.label());
-                CheckedRun.read(failure.text());
-                if (failure.kind().equals("flapping") && !failure.text().contains("for: 1s")) {
-                    assertThat(failure.smaller()).anyMatch(each -> each.text().contains("for: 1s"));
-                }
-                for (GeneratedFailure each : failure.smaller()) {
-                    CheckedRun.read(each.text());
-                    assertThat(each.size()).isLessThan(failure.size());
-                }
-            }
-            assertThat(labels)
-                    .containsExactlyInAnyOrderElementsOf(generator.sources().stream()
-                            .map(each -> each.kind() + ": " + each.target())
-                            .toList());
-            checked++;
-        }
-        assertThat(checked).isPositive();
+        String name = Library.NAMES.get(position % Library.NAMES.size());
+        Campaign.running(name);
+        Scenario system = ScenarioReader.read(name + ".yaml", Library.bundled(name), objectives);
+        return AssessmentRequest.of(system).refusal().isPresent() ? bundledSystem(position + 1) : system;
     }
 }

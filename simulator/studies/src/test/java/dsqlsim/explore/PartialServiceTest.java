@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.explore.check.CheckedRun;
 import dsqlsim.explore.generator.Budget;
-import dsqlsim.explore.generator.Request;
-import dsqlsim.ledger.PlantedBug;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,13 +107,11 @@ class PartialServiceTest {
         assertThat(CheckedRun.run(scenario, Budget.SURVIVABLE).violations()).isEmpty();
     }
 
-    /** {@code -Ddsqlsim.partial=N} checks N generated scenarios for false alarms. */
     @Test
-    @Tag("campaign")
-    void raisesNoFalseAlarmOnGeneratedScenarios() throws InterruptedException {
-        int runs = Integer.getInteger("dsqlsim.partial", Campaign.size(5, 20));
-        long seed = 30L + Campaign.firstSeed();
-        Request request = new Request(seed, runs, 0, Budget.SURVIVABLE, PlantedBug.NONE, null, null, false, false, 1);
-        assertThat(ExplorationTest.explore(request).findings()).isEmpty();
+    @Searched(SearchArea.SAFETY)
+    void raisesNoFalseAlarmOnGeneratedScenarios() throws InvalidScenario {
+        for (int number : Campaign.seeds(5)) {
+            ExplorationTest.assertNoViolation(30L + Campaign.firstSeed(), number, Budget.SURVIVABLE, null);
+        }
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.explore.generator.Budget;
 import dsqlsim.explore.generator.Request;
 import dsqlsim.ledger.PlantedBug;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullCheck;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -14,13 +14,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Exploration finds protocols that are wrong on purpose: those that show soon; docs/contributors/testing.md has all. */
 @Tag("slow")
-@Tag("campaign")
+@Tag("sampled")
 class PlantedBugTest {
     private static final int RUNS = 120;
 
-    /** A normal build searches for three of them. {@link PlantedScenarioTest} checks every bug with a fixed scenario. */
+    /** The gate searches for three of them. {@link PlantedScenarioTest} checks every bug with a fixed scenario. */
     static Stream<PlantedBug> bugs() {
-        return Campaign.cases(
+        return FullCheck.cases(
                 3,
                 List.of(
                         PlantedBug.ACK_BEFORE_QUORUM,

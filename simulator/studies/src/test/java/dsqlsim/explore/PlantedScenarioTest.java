@@ -10,6 +10,8 @@ import dsqlsim.explore.generator.Draft;
 import dsqlsim.explore.shrink.Reductions;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -107,11 +109,11 @@ class PlantedScenarioTest {
 
     @ParameterizedTest
     @MethodSource("scenarios")
-    @Tag("campaign")
+    @Searched(SearchArea.SAFETY)
     void holdsWithoutTheBug(String scenario) throws Exception {
         Draft draft = draft(scenario);
         draft.block("settings").remove(Reductions.BUG);
-        for (int seed : Campaign.seeds(Campaign.size(2, 10))) {
+        for (int seed : Campaign.seeds(2)) {
             assertThat(checks(seeded(draft, seed))).isEmpty();
         }
     }
@@ -143,7 +145,7 @@ class PlantedScenarioTest {
     /** The checks that fail, of safety only: a short scenario has no time to come back. */
     private static Set<String> checks(Draft draft) throws Exception {
         Set<String> checks = new TreeSet<>();
-        for (Violation each : CheckedRun.run(draft.text(), Budget.ANY).violations()) {
+        for (Violation each : CheckedRun.run(Campaign.input("scenario.yaml", draft.text()), Budget.ANY).violations()) {
             if (each.safety()) {
                 checks.add(each.check());
             }

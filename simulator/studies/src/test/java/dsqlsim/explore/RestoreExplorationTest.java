@@ -10,6 +10,9 @@ import dsqlsim.explore.generator.RunLength;
 import dsqlsim.explore.generator.ScenarioGenerator;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.scenario.Architectures;
+import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.txn.Observer;
 import dsqlsim.vocabulary.EventTypes;
 import java.util.ArrayList;
@@ -17,12 +20,13 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the generated scenarios that have restores. {@code -Ddsqlsim.restores=N} runs N of them on each architecture. */
+/** Runs the generated scenarios that have restores. */
 class RestoreExplorationTest {
-    private static final int RUNS = Integer.getInteger("dsqlsim.restores", 3);
+    private static final int RUNS = 3;
 
     @Test
     @Tag("slow")
+    @Searched(SearchArea.SAFETY)
     void restoresAmongOtherFaultsViolateNothing() throws Exception {
         List<String> events = new ArrayList<>();
         Observer notes = new Observer() {
@@ -34,10 +38,11 @@ class RestoreExplorationTest {
         for (Architecture each : Architectures.all()) {
             ScenarioGenerator dice = new ScenarioGenerator(
                     new Request(1, 1, 0, Budget.ANY, PlantedBug.NONE, null, each.name(), false, false, 1));
-            for (int number = 0, runs = 0; runs < RUNS; number++) {
+            for (int number = Campaign.firstSeed(), runs = 0; runs < RUNS; number++) {
                 String text = dice.draw(number).text();
                 if (text.contains("mistake-1") && !RunLength.isLong(CheckedRun.read(text))) {
                     runs++;
+                    Campaign.input("scenario.yaml", text);
                     assertThat(CheckedRun.run(CheckedRun.read(text), Budget.ANY, notes)
                                     .violations())
                             .as(text)
@@ -45,6 +50,8 @@ class RestoreExplorationTest {
                 }
             }
         }
-        assertThat(events).filteredOn(EventTypes.CLIENTS_REPOINTED::equals).hasSizeGreaterThan(3 * RUNS);
+        if (!Campaign.isSearch()) {
+            assertThat(events).filteredOn(EventTypes.CLIENTS_REPOINTED::equals).hasSizeGreaterThan(3 * RUNS);
+        }
     }
 }

@@ -7,8 +7,9 @@ import dsqlsim.explore.check.CheckedRun;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
-import java.util.ArrayList;
+import dsqlsim.testing.Rate;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
@@ -25,51 +26,45 @@ class ScreenAgreementTest {
             "aurora-multi-az, regions: [us-east-1]",
             "self-managed, regions: [us-east-1]");
 
-    private static final long SEED = 1L + Campaign.firstSeed();
-
-    private final SplittableRandom random = new SplittableRandom(SEED);
-    private final List<String> disagreements = new ArrayList<>();
     private int screened;
     private int missed;
     private int disturbed;
 
     @Test
-    @FullOnly
+    @Tag("manual")
+    @Searched(SearchArea.OTHER)
     void noScreenedTryPassesWhereTheExactOneDoesNot() throws InvalidScenario {
-        int systems = Integer.getInteger("dsqlsim.screen.systems", Campaign.size(0, 20, 200));
-        for (int number = 0; number < systems; number++) {
-            String text = system(random, number);
-            Campaign.running(text);
-            FailureGenerator generator = new FailureGenerator(CheckedRun.read(text), List.of());
-            // The first tries are the widest outages, and the generated kinds follow them.
-            for (int index : List.of(0, 1, random.nextInt(2, 14), random.nextInt(14, 22), random.nextInt(22, 40))) {
-                compare(generator.generate(SEED + number, index));
-            }
+        int number = Campaign.firstSeed();
+        SplittableRandom random = new SplittableRandom(1L + number);
+        String text = Campaign.input("system.yaml", system(random, number));
+        FailureGenerator generator = new FailureGenerator(CheckedRun.read(text), List.of());
+        // The first tries are the widest outages, and the generated kinds follow them.
+        List<Integer> tries = List.of(0, 1, random.nextInt(2, 14), random.nextInt(14, 22), random.nextInt(22, 40));
+        for (int index : tries) {
+            compare(generator.generate(1L + number, index));
         }
-        assertThat(disagreements).isEmpty();
-        assertThat(screened).isGreaterThan(systems);
-        assertThat(missed).isGreaterThan(systems / 4);
+        Rate.atLeast(0.2, "tries that are screened", screened, tries.size());
+        Rate.atLeast(0.05, "exact tries that miss", missed, tries.size());
     }
 
     @Test
-    @FullOnly
+    @Tag("manual")
+    @Searched(SearchArea.OTHER)
     void norDoesOneWhosePoolsRefillAtTheConnectionQuota() throws InvalidScenario {
-        int systems = Integer.getInteger("dsqlsim.screen.systems", Campaign.size(0, 10, 100));
-        for (int number = 0; number < systems; number++) {
-            String text = refillingSystem(random, number);
-            Campaign.running(text);
-            // Each of these kinds breaks connections, or sends the clients to a region without any.
-            for (String kind : List.of(text.contains("us-east-2") ? "region" : "restart", "zone", "second-fault")) {
-                compare(new FailureGenerator(CheckedRun.read(text), List.of(kind)).generate(SEED + number, 0));
-            }
+        int number = Campaign.firstSeed();
+        String text = Campaign.input("system.yaml", refillingSystem(new SplittableRandom(1L + number), number));
+        // Each of these kinds breaks connections, or sends the clients to a region without any.
+        List<String> kinds = List.of(text.contains("us-east-2") ? "region" : "restart", "zone", "second-fault");
+        for (String kind : kinds) {
+            compare(new FailureGenerator(CheckedRun.read(text), List.of(kind)).generate(1L + number, 0));
         }
-        assertThat(disagreements).isEmpty();
-        assertThat(screened).isPositive();
-        assertThat(disturbed).isPositive();
+        Rate.atLeast(1 / 30.0, "tries with a refill that are screened", screened, kinds.size());
+        Rate.atLeast(1 / 30.0, "tries with a refill that have downtime", disturbed, kinds.size());
     }
 
     /** An exact try that started with the length of its copy must also have the verdict of one that did not. */
     private void compare(VariedFailure failure) {
+        Campaign.input("try.yaml", failure.text());
         FailureTry tried = failure.attempt(List.of());
         boolean differs = tried.screened() || !tried.input().equals(failure.text());
         FailureTry exact = differs ? failure.simulate(List.of()) : tried;
@@ -81,9 +76,9 @@ class ScreenAgreementTest {
         if (exact.result().faults().stream().anyMatch(each -> each.downtime().seconds() > 0)) {
             disturbed++;
         }
-        if (tried.screened() ? exact.cause() != null : !agree(tried, exact)) {
-            disagreements.add(tried.input());
-        }
+        assertThat(tried.screened() ? exact.cause() == null : agree(tried, exact))
+                .as("agreement with the exact try of%n%s", tried.input())
+                .isTrue();
         if (tried.screened()) {
             screened++;
             requireNoPassBelow(failure, exact);
@@ -120,7 +115,6 @@ class ScreenAgreementTest {
                 """;
         compare(new FailureGenerator(CheckedRun.read(text), List.of()).generate(224, 1));
 
-        assertThat(disagreements).isEmpty();
         assertThat(screened).isZero();
         assertThat(missed).isOne();
     }
@@ -200,7 +194,7 @@ class ScreenAgreementTest {
     /** The start uses between a part and all of the burst allowance, and a whole pool takes up to two minutes at the rate limit. */
     private static String refillingSystem(SplittableRandom random, int number) {
         boolean standby = number % 4 != 3;
-        int rate = random.nextInt(120, Campaign.size(0, 300, 2_000));
+        int rate = random.nextInt(120, 300);
         int pool = (int) (rate * random.nextDouble(0.6, 1.2));
         int rto = random.nextInt(10, 70);
         return String.join(
@@ -230,7 +224,7 @@ class ScreenAgreementTest {
                         : number % 20 < 10 ? 0 : random.nextInt(regional ? 3 : TOPOLOGIES.size()));
         boolean dsql = topology.startsWith("dsql");
         boolean standby = topology.contains("us-east-2");
-        int rate = random.nextInt(120, Campaign.size(0, 300, 2_000));
+        int rate = random.nextInt(120, 300);
         // A weak limit needs long transactions, or its pool would be too small to be scaled.
         int workMillis = weakness.equals("small-pool") || weakness.equals("quota") ? 200 : 10;
         int tight = (int) (rate * (workMillis + (dsql && standby ? 35 : 10)) / 1e3 * random.nextDouble(1.05, 1.35));

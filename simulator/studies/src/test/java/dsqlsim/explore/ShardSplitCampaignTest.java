@@ -6,6 +6,8 @@ import dsqlsim.explore.check.CheckedRun;
 import dsqlsim.explore.generator.Budget;
 import dsqlsim.explore.generator.ShardSplitTrial;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.txn.Observer;
 import dsqlsim.vocabulary.EventTypes;
 import java.util.ArrayList;
@@ -18,20 +20,21 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Aims faults at each step of a shard split. A control run gives the times of the steps. A run with a fault is identical up to the
  * fault, so the fault meets the step. Every run must be safe and finish its splits, and every new shard must commit.
  */
-@Tag("campaign")
+@Tag("slow")
 class ShardSplitCampaignTest {
     private static final List<String> STEPS = List.of("elect", "drain", "record", "done");
 
     @ParameterizedTest(name = "{0} peers")
     @ValueSource(ints = {1, 2, 3})
+    @Searched(SearchArea.SAFETY)
     void everySplitIsSafeAndFinishes(int peers) throws Exception {
-        for (int seed : Campaign.seeds(Campaign.size(1, 3, 8))) {
+        for (int seed : Campaign.seeds(1)) {
             ShardSplitTrial trial = new ShardSplitTrial(10L * seed + peers, peers);
             SplitLog control = check(trial.cluster(trial.undisturbedMillis()));
             assertThat(control.names).startsWith(STEPS.toArray(String[]::new)).hasSize(12);
 
             for (int step = 0; step < control.times.size(); step++) {
-                if (Campaign.isFull() || step % 3 == peers - 1) {
+                if (step % 3 == (seed + peers - 1) % 3) {
                     String faults = trial.faults(step, step / STEPS.size(), control.times.get(step));
                     String text = trial.cluster(trial.disturbedMillis()) + faults;
                     SplitLog log = check(text);
@@ -42,6 +45,7 @@ class ShardSplitCampaignTest {
     }
 
     private static SplitLog check(String text) throws Exception {
+        Campaign.input("scenario.yaml", text);
         SplitLog log = new SplitLog();
 
         CheckedRun.Result result = CheckedRun.run(CheckedRun.read(text), Budget.ANY, log);

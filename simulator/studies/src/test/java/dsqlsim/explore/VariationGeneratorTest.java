@@ -11,6 +11,8 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.Library;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,14 +24,14 @@ class VariationGeneratorTest {
     }
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.SAFETY)
     void everyBundledScenarioCanBeVaried() throws Exception {
         for (String name : Library.NAMES) {
             Scenario base = Library.load(name, List.of());
             if (base.durationNanos() < Scenario.UNBOUNDED) {
                 ScenarioGenerator dice = new ScenarioGenerator(request(base, 1, 1));
-                for (int number : Campaign.seeds(Campaign.size(1, 20))) {
-                    String text = dice.draw(number).text();
+                for (int number : Campaign.seeds(1)) {
+                    String text = Campaign.input("scenario.yaml", dice.draw(number).text());
                     Scenario varied = ScenarioReader.read("varied.yaml", text, List.of());
                     assertThat(varied.faults())
                             .as(text)

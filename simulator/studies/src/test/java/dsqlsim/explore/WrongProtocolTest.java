@@ -9,6 +9,7 @@ import dsqlsim.explore.generator.Draft;
 import dsqlsim.explore.generator.Request;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullCheck;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Mutation tests. Each mutant in {@code wrong-protocols.txt} changes one rule of the source. The test compiles it and generates scenarios
  * until the named invariant or check fails.
  *
- * <p>By default, the test runs one quickly found mutant of each mutated class. {@code -Ddsqlsim.wrong} takes {@code all}, {@code soon}
+ * <p>The gate runs a sample, and {@code .ci/full} runs the others. {@code -Ddsqlsim.wrong} takes {@code all}, {@code soon}
  * (every quickly found mutant) or a list of names. {@code -Ddsqlsim.update=true} records the number of runs that each mutant needs.
  */
 @Tag("slow")
@@ -41,7 +42,7 @@ public class WrongProtocolTest {
 
     private static final String WANTED = System.getProperty("dsqlsim.wrong", "sample");
     private static final boolean UPDATE = Boolean.getBoolean("dsqlsim.update");
-    /** Each mutant needs a compilation and a cold class loader, so a normal build runs only these. */
+    /** Each mutant needs a compilation and a cold class loader, so the gate runs only these. */
     private static final Set<String> SAMPLE = Set.of("blames-the-first-written-row");
 
     private static final int SOON = 5;
@@ -52,13 +53,13 @@ public class WrongProtocolTest {
     private static final long SEED = 1;
 
     @TestFactory
-    @Tag("campaign")
+    @Tag("sampled")
     @Execution(ExecutionMode.CONCURRENT)
     Stream<DynamicTest> isFound(@TempDir Path folder) throws IOException {
         return all().filter(each -> switch (WANTED) {
                     case "all" -> true;
                     case "soon" -> each.runs <= SOON;
-                    case "sample" -> Campaign.includes(SAMPLE.contains(each.name));
+                    case "sample" -> FullCheck.includes(SAMPLE.contains(each.name));
                     default -> List.of(WANTED.split(",")).contains(each.name);
                 })
                 .map(each -> DynamicTest.dynamicTest(each.name, () -> each.explore(folder.resolve(each.name))));

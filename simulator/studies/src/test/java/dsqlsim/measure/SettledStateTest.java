@@ -14,6 +14,9 @@ import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorkloadPeriod;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.OneSeed;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +24,17 @@ import org.junit.jupiter.api.Test;
 
 class SettledStateTest {
     private static Dsqlsim regionLoss(int seconds, String load, String timing) {
-        return Dsqlsim.yaml("""
+        return Dsqlsim.yaml(regionLossText(seconds, load, timing));
+    }
+
+    private static SettledState stateOfSeed(long seed, String text) {
+        return state(Dsqlsim.yaml(Campaign.input("scenario.yaml", text + "seed: " + seed + "\n"))
+                .run()
+                .result());
+    }
+
+    private static String regionLossText(int seconds, String load, String timing) {
+        return OneSeed.scenario("""
                 dsqlsim: 1
                 duration: %ds
                 topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2, shards: 1}
@@ -37,19 +50,17 @@ class SettledStateTest {
     }
 
     @Test
-    @Tag("campaign")
+    @Tag("slow")
+    @Searched(SearchArea.VERDICTS)
     void theAbortRateFollowsFirstCommitterWinsAtAnyLength() {
-        long first = 1L + Campaign.firstSeed();
-        for (long seed = first; seed < first + Campaign.size(1, 12); seed++) {
-            Campaign.running("seed " + seed);
+        for (int number : Campaign.seeds(1)) {
+            long seed = 1L + number;
             SplittableRandom random = new SplittableRandom(seed);
             int rate = random.nextInt(60, 160);
             int rows = rate * random.nextInt(3, 9);
             String load = "arrivals: " + rate + "/s, keys: {space: " + rows + "}, retry: {attempts: 1}";
-            SettledState shorter =
-                    state(regionLoss(38, load, "at: 20s").seed(seed).run().result());
-            SettledState longer =
-                    state(regionLoss(80, load, "at: 20s").seed(seed).run().result());
+            SettledState shorter = stateOfSeed(seed, regionLossText(38, load, "at: 20s"));
+            SettledState longer = stateOfSeed(seed, regionLossText(80, load, "at: 20s"));
             assertThat(shorter.from()).isCloseTo(longer.from(), within(1.5));
             for (SettledState each : List.of(shorter, longer)) {
                 assertThat(each.status()).isEqualTo(SettledStatus.SETTLED);
@@ -142,16 +153,16 @@ class SettledStateTest {
 
     /** A transaction holds its connection for about 74 ms, so by Little's law each connection serves 13.5 per second. */
     @Test
-    @Tag("campaign")
+    @Tag("slow")
+    @Searched(SearchArea.VERDICTS)
     void aPoolSettlesOnlyBelowItsCapacity() {
-        long first = 1L + Campaign.firstSeed();
-        for (long seed = first; seed < first + Campaign.size(2, 30); seed++) {
-            Campaign.running("seed " + seed);
+        for (int number : Campaign.seeds(2)) {
+            long seed = 1L + number;
             int pool = 1 + (int) (seed % 4);
             for (int rate : List.of(9, 14)) {
                 String load = "arrivals: " + rate * pool + "/s, connections: {pool: " + pool + "}";
-                Dsqlsim scenario = regionLoss(45, load, "at: 5s").set("objectives.region.within", "20s");
-                assertThat(state(scenario.seed(seed).run().result()).status().isSteady())
+                String text = regionLossText(45, load, "at: 5s").replace("served: 70%", "served: 70%, within: 20s");
+                assertThat(stateOfSeed(seed, text).status().isSteady())
                         .as("seed %d, %s", seed, load)
                         .isEqualTo(rate < 13.5);
             }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.render.page.HtmlReport;
+import dsqlsim.scenario.parse.Library;
+import dsqlsim.testing.OneSeed;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,9 +116,8 @@ class FailoverPageTest {
     @Test
     @Tag("slow")
     void aLossyLinkIsVisible() {
-        String page = HtmlReport.render(Dsqlsim.scenario("lossy-peer")
+        String page = HtmlReport.render(Dsqlsim.yaml(OneSeed.scenario(Library.bundled("lossy-peer")))
                 .set("duration", "28s")
-                .set("repeat", "1")
                 .run()
                 .result());
         assertThat(scenes(page).get(1)).contains("link lossy\" data-of=\"us-east-1 and us-east-2");

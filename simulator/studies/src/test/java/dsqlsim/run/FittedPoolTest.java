@@ -17,17 +17,15 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -202,34 +200,31 @@ class FittedPoolTest {
         assertThat(result.workloads().get(0).errors()).isEmpty();
     }
 
-    @TestFactory
-    @Tag("campaign")
-    Stream<DynamicTest> doublingThePoolChangesNoAnswer() {
-        return IntStream.range(0, Campaign.size(1, 36, 600))
-                .map(each -> Campaign.firstSeed() + each)
-                .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
-                    String text = generated(seed);
-                    Scenario fitted = ScenarioReader.read("load.yaml", text, List.of());
-                    WorkloadSpec load = fitted.workloads().get(0);
-                    // The origin stays, so that both runs start with the same connections.
-                    WorkloadSpec larger = load.withPool(
-                            2 * load.connections().pool(), load.client().poolOrigin());
-                    RunResult own = run(fitted);
-                    RunResult doubled =
-                            run(fitted.toBuilder().workloads(List.of(larger)).build());
-                    if (lasting(own).isPresent() && lasting(doubled).isEmpty()) {
-                        assertThat(OutageCause.of(own, lasting(own).get()).clause())
-                                .as(text)
-                                .containsPattern("max-connections|connect-rate");
-                    }
-                    if (own.workloads().get(0).pool().limit() == null) {
-                        List<Double> one = before(own).abortRateInterval();
-                        List<Double> other = before(doubled).abortRateInterval();
-                        assertThat(Math.max(one.get(0), other.get(0)))
-                                .as(text)
-                                .isLessThanOrEqualTo(Math.min(one.get(1), other.get(1)));
-                    }
-                }));
+    @Test
+    @Tag("slow")
+    @Searched(SearchArea.OTHER)
+    void doublingThePoolChangesNoAnswer() throws InvalidScenario {
+        String text = Campaign.input("scenario.yaml", generated(Campaign.firstSeed()));
+        Scenario fitted = ScenarioReader.read("load.yaml", text, List.of());
+        WorkloadSpec load = fitted.workloads().get(0);
+        // The origin stays, so that both runs start with the same connections.
+        WorkloadSpec larger = load.withPool(
+                2 * load.connections().pool(), load.client().poolOrigin());
+        RunResult own = run(fitted);
+        RunResult doubled =
+                run(fitted.toBuilder().workloads(List.of(larger)).build());
+        if (lasting(own).isPresent() && lasting(doubled).isEmpty()) {
+            assertThat(OutageCause.of(own, lasting(own).get()).clause())
+                    .as(text)
+                    .containsPattern("max-connections|connect-rate");
+        }
+        if (own.workloads().get(0).pool().limit() == null) {
+            List<Double> one = before(own).abortRateInterval();
+            List<Double> other = before(doubled).abortRateInterval();
+            assertThat(Math.max(one.get(0), other.get(0)))
+                    .as(text)
+                    .isLessThanOrEqualTo(Math.min(one.get(1), other.get(1)));
+        }
     }
 
     /** Returns a load that needs 10 to 2,000 connections, with a fault from which its architecture can recover. */

@@ -16,6 +16,8 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.vocabulary.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,20 +66,18 @@ class RecoveryRangesTest {
     }
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.VERDICTS)
     void theMedianStaysInsideTheRangeWhenOneParameterMoves() throws InvalidScenario {
+        Scenario scenario = scenario(FAILURES.get(Campaign.firstSeed() % FAILURES.size()));
+        Campaign.input("scenario.yaml", scenario.source().text());
+        RecoveryRange range = range(scenario);
         List<String> outside = new ArrayList<>();
-        for (SampleFailure failure : FAILURES.subList(0, Campaign.size(1, FAILURES.size()))) {
-            Scenario scenario = scenario(failure);
-            RecoveryRange range = range(scenario);
-            for (String id : range.varied()) {
-                Assumption parameter = Ledger.find(id).orElseThrow();
-                for (String value : List.of(parameter.low(), Variation.high(parameter, scenario))) {
-                    Scenario moved = Variation.of(scenario, Map.of(id, value)).applyTo(scenario);
-                    if (moved.broken().isEmpty() && !holds(range, median(moved))) {
-                        outside.add(failure + ": " + id + "=" + value + " gives " + median(moved) + ", not "
-                                + range.text());
-                    }
+        for (String id : range.varied()) {
+            Assumption parameter = Ledger.find(id).orElseThrow();
+            for (String value : List.of(parameter.low(), Variation.high(parameter, scenario))) {
+                Scenario moved = Variation.of(scenario, Map.of(id, value)).applyTo(scenario);
+                if (moved.broken().isEmpty() && !holds(range, median(moved))) {
+                    outside.add(id + "=" + value + " gives " + median(moved) + ", not " + range.text());
                 }
             }
         }
@@ -210,8 +210,9 @@ class RecoveryRangesTest {
 
     /** Uses other seeds than the range. */
     private static double median(Scenario scenario) {
-        int runs = Campaign.size(3, 7);
-        return IntStream.range(100, 100 + runs)
+        int runs = Campaign.isSearch() ? 7 : 3;
+        int first = 100 + Campaign.firstSeed();
+        return IntStream.range(first, first + runs)
                 .peek(i -> Campaign.running(scenario.topology().design().name() + ", replication " + i))
                 .mapToDouble(i -> run(scenario, i).seconds())
                 .sorted()

@@ -15,7 +15,6 @@ import dsqlsim.run.play.Experiment;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
-import dsqlsim.testing.FullOnly;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -299,7 +298,7 @@ class StudyTest {
 
     /** What a run comes to is read back figure by figure, so that a million of them need no more memory than ten thousand. */
     @Test
-    @FullOnly
+    @Tag("long")
     void aMillionRunsNeedLittleMemory() throws Exception {
         Study study = new Study(Study.plan(scenario(), Map.of(), 1_000_000, 1, true));
         assertThat(study.batches()).isEqualTo(5_000);

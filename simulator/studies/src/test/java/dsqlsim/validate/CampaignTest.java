@@ -3,7 +3,6 @@ package dsqlsim.validate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.Replications;
-import dsqlsim.testing.FullOnly;
 import dsqlsim.validate.Case.CaseOutcome;
 import dsqlsim.validate.Case.Measure;
 import java.util.List;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class CampaignTest {
     /** A share of n samples times n is a whole number. A share of only the listed samples would not be. */
     @Test
-    @FullOnly
+    @Tag("long")
     void aShareCountsTheReplicationsThatAResultDoesNotList() throws Exception {
         int repeat = Replications.SAMPLES_MAX + 7;
         Measure share = new Measure(

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.render.drawing.Plot;
 import dsqlsim.render.study.ValidationReport.Curve;
-import dsqlsim.testing.FullOnly;
 import dsqlsim.validate.Case.CaseOutcome;
 import dsqlsim.validate.Case.Measure;
 import dsqlsim.validate.ValidationPage.ValidationTable;
@@ -25,7 +24,7 @@ class CurvesTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void everyCaseHasAPictureItCanBeSeenIn() throws InterruptedException {
         List<Curve> curves = new Curves(tableOfExpectedValues(), new Campaign(false, 101, 1)).all();
         assertThat(curves)

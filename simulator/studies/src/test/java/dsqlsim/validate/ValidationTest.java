@@ -2,6 +2,7 @@ package dsqlsim.validate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.testing.FullCheck;
 import dsqlsim.validate.Case.CaseOutcome;
 import java.util.Arrays;
 import java.util.List;
@@ -12,13 +13,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Runs validation cases at their small size: the first case of each group, or every case with {@code -Ddsqlsim.full}. With
+ * Runs validation cases at their small size. The gate runs the first case of each group, and {@code .ci/full} runs the others. With
  * {@code -Dvalidation.full=true}, every case runs at full size with the three published seeds.
  */
-@Tag("campaign")
+@Tag("sampled")
 class ValidationTest {
     private static final boolean FULL = Boolean.getBoolean("validation.full");
-    private static final boolean EVERY_CASE = FULL || dsqlsim.testing.Campaign.isFull();
     private static final long[] SEEDS = FULL ? new long[] {101, 202, 303} : new long[] {101};
     private static final List<Case> CASES = Case.all();
 
@@ -27,7 +27,7 @@ class ValidationTest {
         return Arrays.stream(SEEDS)
                 .boxed()
                 .flatMap(seed -> IntStream.range(0, CASES.size())
-                        .filter(i -> EVERY_CASE || startsGroup(i))
+                        .filter(i -> FULL || FullCheck.includes(startsGroup(i)))
                         .mapToObj(i -> DynamicTest.dynamicTest(
                                 CASES.get(i).id() + " " + CASES.get(i).title() + ", seed " + seed,
                                 () -> holds(i, seed))));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.kit.Dsqlsim;
+import dsqlsim.testing.OneSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +16,7 @@ class BeginWithStatementTest {
     private static final String DSQL = "dsql-multi-region, witness: us-west-2";
 
     private static double median(String architecture, String metric, String keys, String settings) {
-        return Dsqlsim.yaml("""
+        return Dsqlsim.yaml(OneSeed.scenario("""
                 dsqlsim: 1
                 duration: 4s
                 warmup: 1s
@@ -25,7 +26,7 @@ class BeginWithStatementTest {
                 tables: {t: {key: [1..100000]}}
                 workload: [{region: us-east-2, routing: {home: us-east-1}, arrivals: 10/s, %s}]
                 expect: [latency.%s.p50 >= 0s]
-                """.formatted(architecture, settings, keys, metric))
+                """.formatted(architecture, settings, keys, metric)))
                 .run()
                 .meetsExpectations()
                 .result()

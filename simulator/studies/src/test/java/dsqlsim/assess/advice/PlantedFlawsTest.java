@@ -22,7 +22,8 @@ import dsqlsim.report.AssessmentResult.AssessmentFinding;
 import dsqlsim.report.AssessmentStage;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,11 +31,8 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 
 /** A flaw that is planted in a system is its only finding, and the advice removes it. Two flaws give two findings. */
 @Tag("slow")
@@ -111,7 +109,7 @@ class PlantedFlawsTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aMonitorWithThreeFlawsIsRepairedBeforeAMigration() {
         AssessmentResult result = assess(Assessments.read("""
    dsqlsim: 1
@@ -130,7 +128,7 @@ class PlantedFlawsTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aMonitorMovesOnceAndCostsNoReplica() {
         AssessmentResult result = assess(Assessments.read("""
                 dsqlsim: 1
@@ -192,10 +190,10 @@ class PlantedFlawsTest {
                 .findings();
     }
 
-    /** {@code -Ddsqlsim.planted=PATTERN} selects some systems by name. */
-    @TestFactory
-    @Tag("campaign")
-    Stream<DynamicTest> eachFlawIsOneFindingWithARemedyThatPasses() {
+    /** One seed in six plants two flaws. */
+    @Test
+    @Searched(SearchArea.OTHER)
+    void eachFlawIsOneFindingWithARemedyThatPasses() {
         long seed = 1L + Campaign.firstSeed();
         List<PlantedFlaw> flaws = new ArrayList<>(PlantedFlaw.all());
         List<List<PlantedFlaw>> pairs = new ArrayList<>();
@@ -205,24 +203,21 @@ class PlantedFlawsTest {
                 .forEach(other -> pairs.add(List.of(one, other))));
         Collections.shuffle(flaws, new Random(seed));
         Collections.shuffle(pairs, new Random(seed));
-        return Stream.concat(
-                        flaws.stream().limit(Campaign.size(1, flaws.size())).map(List::of),
-                        pairs.stream().limit(Campaign.size(0, 10)))
-                .filter(each -> Pattern.compile(System.getProperty("dsqlsim.planted", ""))
-                        .matcher(each.toString())
-                        .find())
-                .map(each -> DynamicTest.dynamicTest("seed " + seed + " " + each, () -> check(each, seed)));
+        check(seed % 6 == 0 ? pairs.getFirst() : List.of(flaws.getFirst()), seed);
     }
 
     private static void check(List<PlantedFlaw> flaws, long seed) {
         String sound = flaws.get(0)
                 .soundSystem(new SplittableRandom(31 * seed + flaws.toString().hashCode()));
         List<String> rows = flaws.stream().map(PlantedFlaw::row).toList();
+        Campaign.running(flaws.toString());
+        Scenario flawed = PlantedFlaw.plant(Campaign.input("sound.yaml", sound), flaws);
+        Campaign.input("flawed.yaml", SystemFile.of(AssessmentRequest.of(flawed)).text());
         assertThat(unmet(sound, rows)).as("the sound system").isEmpty();
 
-        AssessmentFiles files = assess(PlantedFlaw.plant(sound, flaws), rows);
+        AssessmentFiles files = assess(flawed, rows);
         AnswerChecks.check(files.result());
-        RecordChecks.check(PlantedFlaw.plant(sound, flaws), files);
+        RecordChecks.check(flawed, files);
         List<AssessmentFinding> findings = files.result().findings();
 
         for (PlantedFlaw flaw : flaws) {

@@ -10,7 +10,7 @@ import dsqlsim.report.Verdict;
 import dsqlsim.run.scale.RunFidelity;
 import dsqlsim.run.scale.ScaleModel;
 import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
+import dsqlsim.testing.FullCheck;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -83,12 +83,12 @@ class PassEvidenceTest {
                 """;
 
     @Test
-    @Tag("campaign")
+    @Tag("sampled")
     void theVerdictFollowsTheShareOfFailuresThatMiss() {
         SystemFile system = aurora(1_000, 60);
         FailureRow row = Assessments.row(system, "zone");
         SystemTarget target = new SystemTarget(system, row, row.targets().get(0));
-        List<Double> rto = IntStream.range(0, Campaign.size(20, 600))
+        List<Double> rto = IntStream.range(0, FullCheck.size(20, 600))
                 .peek(each -> Campaign.running("replication " + each))
                 .mapToObj(each -> target.run(RunRequest.verdict(ScaleModel.NONE).numbered(each))
                         .simulate()
@@ -97,16 +97,16 @@ class PassEvidenceTest {
                 .sorted()
                 .toList();
 
-        int seeds = Campaign.size(1, 50);
-        assertThat(passes(rto.get(rto.size() * Campaign.size(60, 80) / 100), seeds))
+        int seeds = FullCheck.size(1, 50);
+        assertThat(passes(rto.get(rto.size() * FullCheck.size(60, 80) / 100), seeds))
                 .isLessThanOrEqualTo(seeds / 50);
-        if (Campaign.isFull()) {
+        if (FullCheck.isRunning()) {
             assertThat(passes(rto.get(rto.size() * 99 / 100) + 0.001, 20)).isGreaterThanOrEqualTo(19);
         }
     }
 
     @Test
-    @Tag("campaign")
+    @Tag("sampled")
     void theLimitOfAMarginPassesWithNewSeeds() {
         TargetTrial trial = Assessments.firstTarget(aurora(4, 35), "zone");
         FoundMargin margin =
@@ -117,14 +117,14 @@ class PassEvidenceTest {
 
         assertThat(margin.reversed()).isTrue();
         assertThat(margin.limit()).isGreaterThan(margin.input().assumed());
-        int seeds = Campaign.size(1, 12);
+        int seeds = FullCheck.size(1, 12);
         assertThat(4 * passes(35, seeds, atLimit)).isGreaterThanOrEqualTo(3L * seeds);
     }
 
     @Test
-    @Tag("campaign")
+    @Tag("sampled")
     void unrelatedLoadDoesNotHideAHotRow() {
-        for (int unrelated : List.of(30, 1, 300, 1_200).subList(0, Campaign.size(1, 4))) {
+        for (int unrelated : FullCheck.cases(1, List.of(30, 1, 300, 1_200))) {
             TargetTrial trial =
                     Assessments.firstTarget(Assessments.system(RARE_TYPE.formatted(unrelated, "4/s")), "region");
             assertThat(trial.measured().verdict())
@@ -134,7 +134,7 @@ class PassEvidenceTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void unrelatedLoadDoesNotHideATypeThatSometimesTimesOut() {
         SystemFile system = Assessments.system(SLOW_TAIL);
         TargetTrial trial = Assessments.firstTarget(system, "region");
@@ -150,7 +150,7 @@ class PassEvidenceTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aFailureThatEndsDoesNotHideATypeThatSometimesTimesOut() {
         String temporary = SLOW_TAIL + "faults: [{id: own, at: 15s, region-outage: us-east-1, for: 150s}]\n";
         assertThat(Assessments.firstTarget(Assessments.system(temporary), "own")

@@ -27,23 +27,22 @@ import dsqlsim.run.scale.RunFidelity;
 import dsqlsim.run.scale.ScaleModel;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullCheck;
+import dsqlsim.testing.Rate;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Compares the verdicts and the contention of the scale model with those at full size. The first cells aim at known weak spots, and the others are generated.
- * {@code -Ddsqlsim.cells=0-19,57} selects cells by number, so that the campaign can run in parts.
- */
-@Tag("campaign")
+/** Compares the verdicts and the contention of the scale model with those at full size. The designed cells aim at known weak spots. */
 class ScaleAgreementTest {
-    private static final int CELLS = Campaign.isLarge() ? 200 : 40;
-    private static final String SAMPLE = "6";
+    /** The designed cell that the gate runs. */
+    private static final int SAMPLE = 6;
+
     private static final String POOL = "connections: {pool: 200}";
     private static final String PATRONI = "self-managed.standby: async, self-managed.failover: automatic";
     private static final String LOCKING =
@@ -139,48 +138,62 @@ class ScaleAgreementTest {
                     .fault("slow: {role: adjudicator, shard: 5, factor: x50000}, for: 60s"));
 
     @Test
+    @Tag("sampled")
     void noCellPassesThatFailsAtFullSize() {
-        List<Integer> numbers = selected();
-        List<String> falsePasses = new ArrayList<>();
         List<String> different = new ArrayList<>();
-        for (int number : numbers) {
-            Campaign.running("-Ddsqlsim.cells=" + number);
-            ScaleCell cell = number < DESIGNED.size() ? DESIGNED.get(number) : ScaleCell.generated(number);
-            long began = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-            SystemTarget place = place(cell, "on");
-            TargetTrial model = Assessments.trials().target(place.system(), place.row(), place.target());
-            Verdict verdict = model.measured().verdict();
-            RunSample full = atFullSize(cell, verdict);
-            String line = "%d (%s, %s): %s in the model (%s, 1/%.0f, used %.2f), %s at full size (used %.2f), %.1f s"
-                    .formatted(
-                            number,
-                            cell.name,
-                            cell.failure,
-                            verdict,
-                            model.shown().run().request().fidelity(),
-                            place.model().factor(RunFidelity.SCALED),
-                            model.measured().sample().used(),
-                            full.verdict(),
-                            full.used(),
-                            (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - began) / 1e9);
-            System.out.println(line);
-            if (verdict != full.verdict()) {
-                different.add(line);
-            }
-            if (passes(verdict) && !full.passes()) {
-                falsePasses.add(line + "\n" + cell.text());
+        for (ScaleCell cell : DESIGNED) {
+            if (FullCheck.includes(cell.equals(DESIGNED.get(SAMPLE))) && !hasOneVerdict(cell)) {
+                different.add(cell.name);
             }
         }
-        assertThat(falsePasses).isEmpty();
-        assertThat(different).hasSizeLessThanOrEqualTo(numbers.size() / 20);
+        assertThat(different).hasSizeLessThanOrEqualTo(FullCheck.size(0, 2));
+    }
+
+    @Test
+    @Tag("manual")
+    @Searched(SearchArea.VERDICTS)
+    void norDoesAGeneratedCell() {
+        boolean agrees = hasOneVerdict(ScaleCell.generated(DESIGNED.size() + Campaign.firstSeed()));
+
+        Rate.atMost(0.05, "cells with another verdict in the scale model", agrees ? 0 : 1, 1);
+    }
+
+    /** Returns whether both sizes give the same verdict. Fails if only the model passes. */
+    private static boolean hasOneVerdict(ScaleCell cell) {
+        Campaign.running(cell.name + ", " + cell.failure);
+        String text = Campaign.input("scenario.yaml", cell.text());
+        long began = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        SystemTarget place = place(cell, "on");
+        TargetTrial model = Assessments.trials().target(place.system(), place.row(), place.target());
+        Verdict verdict = model.measured().verdict();
+        RunSample full = atFullSize(cell, verdict);
+        String line = "%s, %s: %s in the model (%s, 1/%.0f, used %.2f), %s at full size (used %.2f), %.1f s"
+                .formatted(
+                        cell.name,
+                        cell.failure,
+                        verdict,
+                        model.shown().run().request().fidelity(),
+                        place.model().factor(RunFidelity.SCALED),
+                        model.measured().sample().used(),
+                        full.verdict(),
+                        full.used(),
+                        (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - began) / 1e9);
+        System.out.println(line);
+        assertThat(passes(verdict) && !full.passes())
+                .as("a false pass of %s%n%s", line, text)
+                .isFalse();
+        return verdict == full.verdict();
     }
 
     /** Both runs have one seed. The bounds leave room for three standard errors, because the runs diverge. */
     @Test
+    @Tag("slow")
+    @Searched(SearchArea.VERDICTS)
     void aFewHotRowsKeepTheirContention() {
         SoftAssertions softly = new SoftAssertions();
-        for (int number : Campaign.seeds(Campaign.size(1, 15, 60))) {
-            Scenario real = Assessments.read(ScaleCell.withHotRows(number).text());
+        for (int number : Campaign.seeds(1)) {
+            Scenario real = Assessments.read(
+                    Campaign.input("scenario.yaml", ScaleCell.withHotRows(number).text()));
             StateFigures full = normalState(real);
             StateFigures model = normalState(ScaleModel.of(real).apply(real, RunFidelity.SCALED));
             double attempts = (double) full.attempts();
@@ -226,15 +239,5 @@ class ScaleAgreementTest {
         SystemFile system = Assessments.system(cell.text(), Assessments.FEW_RUNS, ScaleModel.SETTING + "=" + model);
         FailureRow row = Assessments.row(system, cell.failure);
         return new SystemTarget(system, row, row.targets().get(0));
-    }
-
-    private static List<Integer> selected() {
-        String ranges = System.getProperty("dsqlsim.cells", Campaign.isFull() ? "0-" + (CELLS - 1) : SAMPLE);
-        return Arrays.stream(ranges.split(",", -1))
-                .map(each -> each.split("-", -1))
-                .flatMap(ends -> IntStream.rangeClosed(
-                                Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]))
-                        .boxed())
-                .toList();
     }
 }

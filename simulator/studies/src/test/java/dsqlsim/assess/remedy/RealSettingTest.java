@@ -15,7 +15,7 @@ import dsqlsim.assess.matrix.TargetTrial;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.parse.Library;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullCheck;
 import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.yaml.YamlMap;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ class RealSettingTest {
             """;
 
     @Test
-    @Tag("campaign")
+    @Tag("sampled")
     void everyChangeOfTheCatalogueHasOneRealSetting() {
         Set<Remedy> unused = new LinkedHashSet<>(Remedies.ALL);
         unused.addAll(UsualSetting.ALL);
@@ -58,13 +58,13 @@ class RealSettingTest {
         List<PlantedFlaw> flaws = new ArrayList<>(PlantedFlaw.parse(VARIANTS));
         Set<String> titles = new TreeSet<>();
         PlantedFlaw.all().stream()
-                .filter(each -> titles.add(each.title()) || Campaign.isFull())
+                .filter(each -> titles.add(each.title()) || FullCheck.isRunning())
                 .forEach(flaws::add);
         for (PlantedFlaw flaw : flaws) {
             SystemFile system = SystemFile.of(
                     AssessmentRequest.of(PlantedFlaw.plant(flaw.soundSystem(new SplittableRandom(1)), List.of(flaw))));
             Map<String, SystemChange> changes = new TreeMap<>();
-            for (Symptom symptom : symptoms(system, Campaign.isFull() ? ".*" : flaw.row())) {
+            for (Symptom symptom : symptoms(system, FullCheck.isRunning() ? ".*" : flaw.row())) {
                 for (Remedy remedy : Remedies.of(symptom)) {
                     for (SystemChange change : remedy.propose(symptom)) {
                         change.parts().forEach(part -> changes.put(part.text(), part));

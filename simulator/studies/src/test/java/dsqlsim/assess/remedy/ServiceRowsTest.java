@@ -16,7 +16,6 @@ import dsqlsim.assess.matrix.SystemFile;
 import dsqlsim.assess.matrix.TargetTrial;
 import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.report.Verdict;
-import dsqlsim.testing.FullOnly;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -77,7 +76,7 @@ class ServiceRowsTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aFasterLoadBalancerIsTriedWhenTheRunEndsBeforeTheOutage() {
         SystemFile system = system(
                 ONE_REGION,
@@ -91,7 +90,7 @@ class ServiceRowsTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aZonalShiftEndsTheOutageOfAZoneWithoutAPath() {
         SystemFile system = Assessments.system("""
                 dsqlsim: 1

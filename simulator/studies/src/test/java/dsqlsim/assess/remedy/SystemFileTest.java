@@ -18,6 +18,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.Library;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullCheck;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -77,9 +78,9 @@ class SystemFileTest {
 
     /** Every bundled scenario, on every architecture that fits it, gives valid scenarios for all targets. */
     @Test
-    @Tag("campaign")
+    @Tag("sampled")
     void everyCellScenarioIsValid() {
-        int step = Campaign.size(48, 1);
+        int step = FullCheck.size(48, 1);
         for (int i = 0; i < Library.NAMES.size(); i += step) {
             Campaign.running(Library.NAMES.get(i));
             AssessmentRequest request = AssessmentRequest.of(Assessments.read(Library.bundled(Library.NAMES.get(i))));

@@ -9,6 +9,9 @@ import dsqlsim.run.Runs;
 import dsqlsim.run.conclude.Trial;
 import dsqlsim.run.play.Options;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,9 +24,10 @@ class DeterminismCheckTest {
 
     @Test
     @Tag("slow")
+    @Searched(SearchArea.SAFETY)
     void drawnScenariosRunTheSameTwice() throws Exception {
-        for (int number = 0; number < 5; number++) {
-            String text = Exploration.drawn(11, number, Budget.ANY);
+        for (int number : Campaign.seeds(5)) {
+            String text = Campaign.input("scenario.yaml", Exploration.drawn(11, number, Budget.ANY));
             assertThat(DeterminismCheck.differs(text, Budget.ANY, CheckedRun.run(text, Budget.ANY)))
                     .isEmpty();
         }

@@ -6,7 +6,6 @@ import dsqlsim.explore.check.CheckedRun;
 import dsqlsim.explore.check.Violation;
 import dsqlsim.explore.generator.Budget;
 import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.testing.FullOnly;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +42,7 @@ class ShrinkerBudgetTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aMuchMoreExpensiveCandidateIsRejected() throws InvalidScenario {
         String text = LOST_QUORUM.formatted("590s", "560s");
         Violation violation =

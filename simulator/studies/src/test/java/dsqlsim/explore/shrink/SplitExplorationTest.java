@@ -12,6 +12,8 @@ import dsqlsim.explore.generator.ScenarioGenerator;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.vocabulary.EventTypes;
 import java.util.List;
 import java.util.Map;
@@ -41,22 +43,26 @@ class SplitExplorationTest {
 
     @ParameterizedTest
     @EnumSource(Budget.class)
-    @Tag("campaign")
+    @Tag("slow")
+    @Searched(SearchArea.SAFETY)
     void generatedSplitsAreSafeAndEnd(Budget budget) throws Exception {
         ScenarioGenerator random = new ScenarioGenerator(request(budget, null));
         Map<String, Long> events = new TreeMap<>();
-        for (int number = Campaign.firstSeed(), left = Campaign.size(5, 15, 30); left > 0; number++) {
+        for (int number = Campaign.firstSeed(), left = 5; left > 0; number++) {
             Campaign.running("scenario " + number);
             Draft draft = random.draw(number);
             if (draft.block("settings").containsKey("storage.split-restore-time")) {
                 left--;
-                CheckedRun.Result result = CheckedRun.runUntilSettled(draft.text(), budget);
+                CheckedRun.Result result =
+                        CheckedRun.runUntilSettled(Campaign.input("scenario.yaml", draft.text()), budget);
                 assertThat(result.violations()).as(draft.text()).isEmpty();
                 result.watch().events().forEach((type, count) -> events.merge(type, count, Long::sum));
             }
         }
-        assertThat(events)
-                .containsKeys(LivenessWatch.SHARD_SPLITS, LivenessWatch.PARTITION_SPLITS, EventTypes.REPLICA_ADDED);
+        if (!Campaign.isSearch()) {
+            assertThat(events)
+                    .containsKeys(LivenessWatch.SHARD_SPLITS, LivenessWatch.PARTITION_SPLITS, EventTypes.REPLICA_ADDED);
+        }
     }
 
     @Test

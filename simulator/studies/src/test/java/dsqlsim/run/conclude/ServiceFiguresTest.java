@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
+import dsqlsim.testing.OneSeed;
 import org.junit.jupiter.api.Test;
 
 /** The recovery time of a service agrees with the downtime of its fault. */
 class ServiceFiguresTest {
-    private static final Dsqlsim SYSTEM = Dsqlsim.yaml("""
+    private static final Dsqlsim SYSTEM = Dsqlsim.yaml(OneSeed.scenario("""
             dsqlsim: 1
             duration: 200s
             topology: {architecture: active-active-lww, regions: [us-east-1, us-east-2]}
@@ -18,7 +19,7 @@ class ServiceFiguresTest {
               application: {standby: us-east-2, switch: dns}}]
             faults: [{at: 15s, region-outage: us-east-1}]
             objectives: {region: {rto: 10s}}
-            """);
+            """));
 
     @Test
     void aLowerBoundIsNoRecoveryTime() {

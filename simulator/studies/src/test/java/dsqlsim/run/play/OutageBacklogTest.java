@@ -11,7 +11,8 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
@@ -60,9 +61,10 @@ class OutageBacklogTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
+    @Searched(SearchArea.OTHER)
     void generatedQueues() throws InvalidScenario {
-        for (int seed : Campaign.seeds(24)) {
+        for (int seed : Campaign.seeds(2)) {
             SplittableRandom random = new SplittableRandom(seed);
             String architecture = List.of("dsql-single-region", "aurora-multi-az", "self-managed")
                     .get(seed % 3);
@@ -75,6 +77,7 @@ class OutageBacklogTest {
             throws InvalidScenario {
         int durationSeconds = 2 * outageSeconds + (architecture.startsWith("dsql") ? 100 : 900);
         String text = SCENARIO.formatted(durationSeconds, architecture, workMillis, wait, outageSeconds);
+        Campaign.input("scenario.yaml", text + "seed: " + seed + "\n");
         Scenario scenario = ScenarioReader.read("queue.yaml", text, List.of());
         double exact = rto(scenario, seed, Shortening.SETTLED);
         for (Shortening each : List.of(Shortening.WAITS, Shortening.UNTIL_RECOVERED)) {
