@@ -55,7 +55,7 @@ class AssessmentCoverageTest {
 
     /** Background work, such as probes, can dominate a run that lasts as long as a restore. */
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aRestoreTakesFewEvents() {
         SystemFile system = Assessments.system("""
                 dsqlsim: 1
@@ -101,7 +101,7 @@ class AssessmentCoverageTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aSlowChangeOfAddressIsFixedWithoutAMigration() {
         SystemFile system = Assessments.system(
                 Assessments.resource("one-server"),

@@ -180,7 +180,7 @@ class EngineAgreementTest {
 
     @ParameterizedTest
     @CsvSource({"'', MISSED", "', compare.decision-time: 30s', MET"})
-    @Tag("sampled")
+    @Tag("long")
     void assessAndRiskHaveOneOperator(String setting, Verdict expected) throws InterruptedException {
         String text = """
                 dsqlsim: 1
@@ -190,11 +190,11 @@ class EngineAgreementTest {
                 settings: {self-managed.standby: async, self-managed.failover: manual%s}
                 objectives: {zone: {rto: 10m, rpo: 1m}}
                 """.formatted(setting);
-        Scenario scenario = Assessments.read(text, passShare());
+        Scenario scenario = Assessments.read(text, DEFAULT_SHARE);
         RiskResult risk = new RiskStudy(scenario, 1, 8, List.of())
                 .run(List.of(Port.to(scenario, named("self-managed"))), "", 1, null);
 
-        assertThat(Assessments.firstTarget(Assessments.system(text, passShare()), "zone")
+        assertThat(Assessments.firstTarget(Assessments.system(text, DEFAULT_SHARE), "zone")
                         .measured()
                         .verdict())
                 .isEqualTo(expected);

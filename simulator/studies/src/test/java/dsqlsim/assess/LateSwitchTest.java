@@ -8,7 +8,7 @@ import dsqlsim.report.RunShare;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("long")
 class LateSwitchTest {
     /** These health checks move the users at about the end of the first try. */
     @Test

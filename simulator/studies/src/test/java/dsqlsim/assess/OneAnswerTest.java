@@ -107,6 +107,7 @@ class OneAnswerTest {
 
     /** The remedy on DSQL shortens the timeout. The one on Aurora avoids DNS, which does not test the time of its update. */
     @Test
+    @Tag("long")
     void aFindingNamesOnlyATestedSetting() {
         String system = """
                 dsqlsim: 1
@@ -128,6 +129,7 @@ class OneAnswerTest {
     }
 
     @Test
+    @Tag("long")
     void aLostRegionSettlesAfterASlowScaleUp() {
         AssessmentResult result = assess("""
                 dsqlsim: 1

@@ -138,7 +138,7 @@ class PastedFixTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aRemedyThatLacksOnlyAKeyIsShownWithThatKey() {
         AssessmentResult result = AdviceChecks.check("""
                 dsqlsim: 1

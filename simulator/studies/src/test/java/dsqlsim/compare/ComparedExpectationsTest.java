@@ -63,6 +63,7 @@ class ComparedExpectationsTest {
     }
 
     @Test
+    @Tag("long")
     void wholeRunsDecideEveryMetric() throws InterruptedException {
         Comparison comparison =
                 compared(Depth.FULL, "availability > 10%", "measure.pass-share=75%", "objectives.rto=40s");

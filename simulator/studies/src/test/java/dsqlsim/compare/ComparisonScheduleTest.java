@@ -65,6 +65,7 @@ class ComparisonScheduleTest {
     }
 
     @Test
+    @Tag("long")
     void threadsChangeNeitherTheResultNorTheNumberOfRuns() throws InterruptedException {
         List<Double> shares = new ArrayList<>();
         Comparison judged = designs().run(Tasks.IN_TURN, shares::add, null);

@@ -301,7 +301,7 @@ class PortTest {
 
     /** The text of each port holds every fault that has no sentence. */
     @Test
-    @Tag("slow")
+    @Tag("long")
     void everyBundledScenarioMovesWithoutASilentLoss() {
         String[] syntaxErrors = {"unknown", "expected"};
         assertThatThrownBy(() -> ScenarioReader.read("a.yaml", "dsqlsim: 1\nduration: []\nnosuch: 1\n", List.of()))

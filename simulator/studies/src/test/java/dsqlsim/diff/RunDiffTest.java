@@ -33,7 +33,7 @@ class RunDiffTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void repeatedRunsWithAFaultShowAvailabilityByTime() throws InterruptedException {
         RunResult repeated = twin(Tiny.scenario(), "crash", 2).first();
         assertThat(TerminalReport.render(RunReport.brief(repeated, List.of()), false, 100))
@@ -75,7 +75,7 @@ class RunDiffTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void replicationsArePaired() throws InterruptedException {
         Diff diff = twin(Tiny.scenario(), "crash", 3).diff();
         assertThat(diff.a().replications()).isEqualTo(3);
@@ -88,7 +88,7 @@ class RunDiffTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theSameTwiceAndOnAnyNumberOfThreads() throws InterruptedException {
         Scenario scenario = Tiny.scenario();
         String once = ResultJson.text(twin(scenario, "crash", 2).diff());

@@ -45,7 +45,7 @@ class RangeRunLengthTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void onlyAVerdictWaitsForAnAlarmThatWasNotRaised() throws InvalidScenario {
         String alarm = "monitoring=[{region: us-east-2, watches: us-east-1, probe: control-plane, every: 2m,"
                 + " alarm: {period: 5m, breaching: 2 of 2}, action: {failover: {to: us-east-2}}}]";

@@ -60,7 +60,7 @@ class ShareTestTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0.9, 0.95, 0.99})
-    @Tag("slow")
+    @Tag("long")
     void aPassProvesTheShareThatReportsClaim(double required) {
         String rule = new RunShare(20, 20, required, null).rule();
         double claimed = Integer.parseInt(rule.replaceFirst(".*?at least (\\d+) %.*", "$1")) / 100.0;

@@ -42,6 +42,7 @@ class FailureGeneratorTest {
     }
 
     @Test
+    @Tag("long")
     void theObjectiveOfARowJudgesItsCombinationsAndRelaxesItsVariants() throws InvalidScenario {
         Set<Long> own = Set.of(900L);
         for (String row : List.of("instance", "zone", "partition", "region")) {
@@ -58,6 +59,7 @@ class FailureGeneratorTest {
     }
 
     @Test
+    @Tag("long")
     void onlyGeneratedLinksHaveTheirBoundsStated() throws InvalidScenario {
         Library.Text file = Library.open("../examples/property/src/test/resources/mine.yaml");
         Scenario system = ScenarioReader.read(file.path(), file.content(), List.of());
@@ -76,6 +78,7 @@ class FailureGeneratorTest {
     }
 
     @Test
+    @Tag("long")
     void twentyBuildsOfFiftyTriesReachNineTargetsInTen() throws InvalidScenario {
         Library.Text file = Library.open("../examples/property/src/test/resources/mine.yaml");
         FailureGenerator generator =
@@ -93,6 +96,7 @@ class FailureGeneratorTest {
     }
 
     @Test
+    @Tag("long")
     @Searched(SearchArea.SAFETY)
     void onePassReachesEveryTargetWithValidScenarios() throws InvalidScenario {
         FailureGenerator generator = new FailureGenerator(bundledSystem(Campaign.firstSeed()), List.of());

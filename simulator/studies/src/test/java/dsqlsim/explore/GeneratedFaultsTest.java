@@ -82,6 +82,7 @@ class GeneratedFaultsTest {
 
     @ParameterizedTest
     @MethodSource("architectures")
+    @Tag("long")
     void faultsFindTheirResourceAndSpareACopyOfTheData(String name) throws Exception {
         Architecture design = Architectures.find(name).orElseThrow();
         List<Action> actions = generated(design);

@@ -45,6 +45,7 @@ class KeptScenarioTest {
 
     @ParameterizedTest
     @ValueSource(strings = {AURORA, "../examples/property/src/test/resources/mine.yaml"})
+    @Tag("long")
     void anUnchangedSystemGetsTheGeneratedScenario(String file) throws IOException, InvalidScenario {
         FailureGenerator generator = generator(
                 Files.readString(Path.of(file)).replace("objectives: {", "objectives: {application: {rto: 9h}, "));

@@ -46,6 +46,7 @@ class KillTableTest {
     }
 
     @Test
+    @Tag("long")
     void aDeletedRowOfTheManualReturnsAndTheOtherTextStays(@TempDir Path folder) throws Exception {
         String row = "(?m)^\\| `ack-before-quorum` .*\n";
         String page = Files.readString(PAGE);

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A readmitted region gets its shard back under steady load, unless its replica lags by more than its distance explains. */
+@Tag("long")
 class LeadershipReturnTest {
     @ParameterizedTest
     @CsvSource({
@@ -22,7 +23,6 @@ class LeadershipReturnTest {
         "farthest-peer-returns, leader, 1",
         "lagging-peer-returns, leader, 0",
     })
-    @Tag("slow")
     void leadershipReturnsToAReplicaThatKeepsUp(String name, String head, long transfers) throws Exception {
         Draft draft = Draft.of(Files.readString(Path.of("src/test/resources/dsqlsim/mechanisms", name + ".yaml")));
         draft.block("settings").put("journal.head", head);

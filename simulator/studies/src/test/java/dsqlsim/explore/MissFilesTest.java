@@ -45,7 +45,7 @@ class MissFilesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void everyCommandKeepsItsFileThroughLaterFindingsAndSearches() {
         for (int seed = 0; seed < 30; seed++) {
             SplittableRandom random = new SplittableRandom(seed);

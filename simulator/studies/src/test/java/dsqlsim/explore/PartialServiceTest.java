@@ -56,6 +56,7 @@ class PartialServiceTest {
     }
 
     @Test
+    @Tag("long")
     void ignoresAPoolThatIsTooSmallForADistantRegion() throws InvalidScenario {
         String scenario = """
                 dsqlsim: 1
@@ -79,6 +80,7 @@ class PartialServiceTest {
     }
 
     @Test
+    @Tag("long")
     void ignoresACommitDeadlineThatIsTooShortForDistantRegions() throws InvalidScenario, IOException {
         String scenario = Files.readString(Path.of("src/test/resources/dsqlsim/mechanisms/short-commit-deadline.yaml"));
         CheckedRun.Result result = CheckedRun.run(scenario, Budget.SURVIVABLE);
@@ -108,6 +110,7 @@ class PartialServiceTest {
     }
 
     @Test
+    @Tag("long")
     @Searched(SearchArea.SAFETY)
     void raisesNoFalseAlarmOnGeneratedScenarios() throws InvalidScenario {
         for (int number : Campaign.seeds(5)) {

@@ -10,6 +10,7 @@ import dsqlsim.explore.generator.Draft;
 import dsqlsim.explore.shrink.Reductions;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullCheck;
 import dsqlsim.testing.SearchArea;
 import dsqlsim.testing.Searched;
 import java.io.IOException;
@@ -90,12 +91,21 @@ class PlantedScenarioTest {
             Map.entry("volatile-grants", "durability"),
             Map.entry("vote-past-lease", "snapshot-isolation"));
 
+    /** These take the most time to show their bug, so the gate omits them. */
+    private static final Set<String> COSTLY =
+            Set.of("adopts-the-longest-log", "epoch-granted-twice", "epoch-granted-twice-leaders", "readmit-watermark-now");
+
+    static Stream<String> scenariosOfThisCheck() {
+        return scenarios().filter(each -> FullCheck.includes(!COSTLY.contains(each)));
+    }
+
     static Stream<String> scenarios() {
         return CAUGHT_BY.keySet().stream().sorted();
     }
 
     @ParameterizedTest
-    @MethodSource("scenarios")
+    @MethodSource("scenariosOfThisCheck")
+    @Tag("sampled")
     void isCaught(String scenario) throws Exception {
         Draft draft = draft(scenario);
         String check = CAUGHT_BY.get(scenario);
@@ -109,6 +119,7 @@ class PlantedScenarioTest {
 
     @ParameterizedTest
     @MethodSource("scenarios")
+    @Tag("long")
     @Searched(SearchArea.SAFETY)
     void holdsWithoutTheBug(String scenario) throws Exception {
         Draft draft = draft(scenario);

@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the generated scenarios that have restores. */
+@Tag("long")
 class RestoreExplorationTest {
     private static final int RUNS = 3;
 
     @Test
-    @Tag("slow")
     @Searched(SearchArea.SAFETY)
     void restoresAmongOtherFaultsViolateNothing() throws Exception {
         List<String> events = new ArrayList<>();

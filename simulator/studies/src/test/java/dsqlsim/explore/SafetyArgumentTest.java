@@ -62,7 +62,7 @@ class SafetyArgumentTest {
 
     @ParameterizedTest
     @MethodSource("plantedSteps")
-    @Tag("slow")
+    @Tag("long")
     void aPlantedBugBreaksTheCitedInvariant(ArgumentStep step) throws Exception {
         Draft draft = Draft.of(Files.readString(RESOURCES.resolve("planted/" + step.mutant() + ".yaml")));
         Set<String> broken = new TreeSet<>();

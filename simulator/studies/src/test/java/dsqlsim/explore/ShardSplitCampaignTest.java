@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Aims faults at each step of a shard split. A control run gives the times of the steps. A run with a fault is identical up to the
  * fault, so the fault meets the step. Every run must be safe and finish its splits, and every new shard must commit.
  */
-@Tag("slow")
+@Tag("long")
 class ShardSplitCampaignTest {
     private static final List<String> STEPS = List.of("elect", "drain", "record", "done");
 

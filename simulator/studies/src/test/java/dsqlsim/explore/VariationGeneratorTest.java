@@ -24,6 +24,7 @@ class VariationGeneratorTest {
     }
 
     @Test
+    @Tag("long")
     @Searched(SearchArea.SAFETY)
     void everyBundledScenarioCanBeVaried() throws Exception {
         for (String name : Library.NAMES) {
@@ -44,6 +45,7 @@ class VariationGeneratorTest {
 
     /** A user's file keeps the default stable time, which is longer than three short runs. */
     @Test
+    @Tag("long")
     void aRegionThatAwaitsReadmissionIsNoFinding() throws Exception {
         CheckedRun.Result result = CheckedRun.run("""
                 dsqlsim: 1
@@ -78,6 +80,7 @@ class VariationGeneratorTest {
     }
 
     @Test
+    @Tag("long")
     void theNumberOfThreadsChangesNothing() throws Exception {
         Scenario base =
                 Library.load("az-power-interruption", List.of("duration=6s", "warmup=1s", "faults=[]", "expect=[]"));

@@ -9,13 +9,11 @@ import dsqlsim.explore.generator.Draft;
 import dsqlsim.explore.generator.Request;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullCheck;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,18 +31,15 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Mutation tests. Each mutant in {@code wrong-protocols.txt} changes one rule of the source. The test compiles it and generates scenarios
  * until the named invariant or check fails.
  *
- * <p>The gate runs a sample, and {@code .ci/full} runs the others. {@code -Ddsqlsim.wrong} takes {@code all}, {@code soon}
+ * <p>Each mutant needs a compilation and a cold class loader. {@code -Ddsqlsim.wrong} takes {@code all} (the default), {@code soon}
  * (every quickly found mutant) or a list of names. {@code -Ddsqlsim.update=true} records the number of runs that each mutant needs.
  */
 @Tag("slow")
 public class WrongProtocolTest {
     private static final Path ALL = Path.of("src/test/resources/dsqlsim/wrong-protocols.txt");
 
-    private static final String WANTED = System.getProperty("dsqlsim.wrong", "sample");
+    private static final String WANTED = System.getProperty("dsqlsim.wrong", "all");
     private static final boolean UPDATE = Boolean.getBoolean("dsqlsim.update");
-    /** Each mutant needs a compilation and a cold class loader, so the gate runs only these. */
-    private static final Set<String> SAMPLE = Set.of("blames-the-first-written-row");
-
     private static final int SOON = 5;
     private static final int MOST = 1000;
     /** What is drawn changes with the program: so many times as many runs may be needed then. */
@@ -53,22 +48,20 @@ public class WrongProtocolTest {
     private static final long SEED = 1;
 
     @TestFactory
-    @Tag("sampled")
+    @Tag("long")
     @Execution(ExecutionMode.CONCURRENT)
     Stream<DynamicTest> isFound(@TempDir Path folder) throws IOException {
         return all().filter(each -> switch (WANTED) {
                     case "all" -> true;
                     case "soon" -> each.runs <= SOON;
-                    case "sample" -> FullCheck.includes(SAMPLE.contains(each.name));
                     default -> List.of(WANTED.split(",")).contains(each.name);
                 })
                 .map(each -> DynamicTest.dynamicTest(each.name, () -> each.explore(folder.resolve(each.name))));
     }
 
-    /** Also those that a build does not try. */
+    /** The gate compiles no mutant, but it notices a patch that no longer applies. */
     @Test
     void eachFitsTheSource(@TempDir Path folder) throws IOException {
-        assertThat(all().map(WrongProtocol::name)).containsAll(SAMPLE);
         for (WrongProtocol each : all().toList()) {
             assertThat(new SourcePatch(each.changes).write(Files.createDirectory(folder.resolve(each.name))))
                     .isNotEmpty();

@@ -50,7 +50,7 @@ class SettledStateTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     @Searched(SearchArea.VERDICTS)
     void theAbortRateFollowsFirstCommitterWinsAtAnyLength() {
         for (int number : Campaign.seeds(1)) {
@@ -83,7 +83,7 @@ class SettledStateTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void expectationsSeeTheSameStateAsTheReport() {
         Dsqlsim scenario = regionLoss(20, "arrivals: 100/s, keys: {space: 1000}", "at: 5s");
         List<String> lines = List.of(
@@ -133,7 +133,7 @@ class SettledStateTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aLateRequestAtTheEndIsNotServedAndAFaultDoesNotSpoilTheEarlierPeriod() {
         assertThat(periodsWith("[{at: 6s, region-outage: us-east-1}]"))
                 .extracting(each -> each.figures().served())
@@ -153,7 +153,7 @@ class SettledStateTest {
 
     /** A transaction holds its connection for about 74 ms, so by Little's law each connection serves 13.5 per second. */
     @Test
-    @Tag("slow")
+    @Tag("long")
     @Searched(SearchArea.VERDICTS)
     void aPoolSettlesOnlyBelowItsCapacity() {
         for (int number : Campaign.seeds(2)) {
@@ -170,7 +170,7 @@ class SettledStateTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theTimeBeforeADrainIsNoSettledState() {
         Dsqlsim scenario = regionLoss(15, "arrivals: 20/s", "at: 5s")
                 .set("faults", "[{id: dark, at: 5s, impair: {isolate: [us-east-2], loss: 8%}}]")
@@ -199,7 +199,7 @@ class SettledStateTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void thePhaseEndsAtTheRepairOrTheNextFault() {
         Dsqlsim repaired = regionLoss(24, "arrivals: 50/s", "at: 5s, for: 15s");
         assertThat(state(repaired.run().result()).to()).isEqualTo(20);

@@ -60,7 +60,7 @@ class EpisodeRunsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aParameterOfAMechanismThatIsOffGetsNoRun() throws Exception {
         Scenario scenario = ScenarioReader.read("a.yaml", """
                 dsqlsim: 1

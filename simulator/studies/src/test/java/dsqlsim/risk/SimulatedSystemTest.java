@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("long")
 class SimulatedSystemTest {
     private static final String TEXT = """
         dsqlsim: 1
@@ -27,7 +28,6 @@ class SimulatedSystemTest {
     /** Users are either back before long, or away until the region is back: a run of a minute says what one of five does, but for when they try again. */
     @ParameterizedTest
     @CsvSource({"dsql-multi-region, 10", "aurora-multi-az, 300", "self-managed, 300"})
-    @Tag("slow")
     void aLongOutageIsLikeOneThatIsCutShort(String design, double away) throws InvalidScenario {
         Scenario scenario = ScenarioReader.read("a.yaml", TEXT, List.of());
         Port fit = Port.to(scenario, Architectures.find(design).orElseThrow());

@@ -25,7 +25,7 @@ class StratifiedSumsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theLowerBoundExceedsTheTruthInAtMostOneStudyOfForty() {
         SplittableRandom random = new SplittableRandom(1);
         int studies = 200;

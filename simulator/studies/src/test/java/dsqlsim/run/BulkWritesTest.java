@@ -47,7 +47,7 @@ class BulkWritesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void automaticPartitionsHelpOnlyALoadWithSpreadKeys() {
         String workload = "arrivals: 40/s, transactions: {inserts: 1000}";
         assertThat(run(DSQL, "bulk.keys: spread", workload).metrics().get("throughput"))
@@ -114,7 +114,7 @@ class BulkWritesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void readsOfALargeStatementAreNotResent() {
         String workload = "clients: 10, transactions: {writes: 1000}, keys: {table: keyed}";
         assertThat(run(DSQL, "", workload).workloads())

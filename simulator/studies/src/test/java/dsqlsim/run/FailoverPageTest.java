@@ -78,7 +78,7 @@ class FailoverPageTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aRepairIsToldUpToTheReadmission() {
         String fault = "for: 20s, partition: {isolate: [us-east-2]}";
         String page = page(100, DSQL, "arrivals: 10/s", fault);
@@ -107,14 +107,14 @@ class FailoverPageTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aHotRowIsNamed() {
         assertThat(page(6, DSQL, "arrivals: 50/s, keys: {space: 2}", "region-outage: us-west-2"))
                 .containsPattern("main/[01] causes [5-9][0-9] % of aborts");
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aLossyLinkIsVisible() {
         String page = HtmlReport.render(Dsqlsim.yaml(OneSeed.scenario(Library.bundled("lossy-peer")))
                 .set("duration", "28s")

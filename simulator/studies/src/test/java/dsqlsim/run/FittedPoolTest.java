@@ -115,7 +115,7 @@ class FittedPoolTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theQuotaRefusesOnlyPoolsWithoutSpareConnectionsAndTheCauseNamesBoth() throws InvalidScenario {
         String load = "name: app, arrivals: 400/s, transactions: {writes: 1}, timeout: ";
         String quota = PEER_LOST + "\nsettings: {router.connect-burst: 200, router.connect-rate: 20/s}";
@@ -158,12 +158,12 @@ class FittedPoolTest {
     }
 
     @ParameterizedTest
-    @Tag("slow")
     @CsvSource(delimiter = '|', textBlock = """
             arrivals: 80/s, client: dsql-pgx       | 0ms | 10000 | saturated.*needs [67] connections.*one process
             arrivals: 80/s, connections: {pool: 4} | 0ms | 10000 | saturated.*needs [67] connections[^.]*$
             arrivals: 400/s                        | 250ms | 115 | saturated.*needs 1[23]. connections.*router.max-connections = 115
             """)
+    @Tag("long")
     void theCauseGivesTheConnectionsNeeded(String load, String work, int limit, String cause) throws InvalidScenario {
         RunResult result = run(scenario(
                 load + ", transactions: {writes: 1, work: " + work + "}",
@@ -173,7 +173,7 @@ class FittedPoolTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aDeadConnectionDoesNotHideAPoolThatIsTooSmall() throws InvalidScenario {
         RunResult result = run(scenario(
                         "arrivals: 200/s, client: dsql-pgx, transactions: {writes: 1}",
@@ -201,7 +201,7 @@ class FittedPoolTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     @Searched(SearchArea.OTHER)
     void doublingThePoolChangesNoAnswer() throws InvalidScenario {
         String text = Campaign.input("scenario.yaml", generated(Campaign.firstSeed()));

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The runs that a range makes in advance change nothing, and each of them is needed. */
-@Tag("slow")
+@Tag("long")
 class ParallelRangeTest {
     /** Makes no run in advance. */
     private static final Tasks NONE = new Tasks() {

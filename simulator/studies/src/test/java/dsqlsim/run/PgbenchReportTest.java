@@ -58,7 +58,7 @@ class PgbenchReportTest {
 
     @ParameterizedTest
     @CsvSource({"1, 0.98965, 0.01", "100, 0.50215, 0.05"})
-    @Tag("slow")
+    @Tag("long")
     void aHundredClientsAbortAsReported(int scale, double reported, double tolerance) {
         RunResult result = onDsql("""
                 tables:
@@ -111,7 +111,7 @@ class PgbenchReportTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"dsql-single-region", "self-managed", "active-active-lww"})
-    @Tag("slow")
+    @Tag("long")
     void aTrivialQueryTakesTheMeasuredTime(String architecture) {
         String trivial = "workload: [{clients: 1, autocommit: true, transactions: {steps: [{read: none}]}}]";
         String oneZone = "network.local: 0.1ms, network.zone: 0.1ms, ";

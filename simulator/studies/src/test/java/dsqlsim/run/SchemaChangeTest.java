@@ -42,7 +42,7 @@ class SchemaChangeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"conflict: {share: 100%, code: OC001}", "schema-change: {}"})
-    @Tag("slow")
+    @Tag("long")
     void writersAndReadersAreRefusedOncePerConnection(String fault) {
         RunResult result = run(
                 "{architecture: dsql-single-region, regions: [ap-northeast-2]}",
@@ -55,7 +55,7 @@ class SchemaChangeTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void anIdleSessionIsRefusedMinutesLaterAndANewOneIsNot() {
         RunResult result = run(
                 ONE_REGION,
@@ -106,7 +106,7 @@ class SchemaChangeTest {
 
     /** Changes follow each other closely, so that some fall between the votes and the append of a commit. */
     @Test
-    @Tag("slow")
+    @Tag("long")
     void bothRegionsAreRefusedAndNoCommitUsesAnOldCatalog() {
         String load = "{region: %s, clients: 5, transactions: {writes: 2, shards: 2, blind: true}, retry: none}";
         RunResult result = run(
@@ -119,7 +119,7 @@ class SchemaChangeTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aShareOfTheSessionsRebasesSilently() {
         RunResult result = run(
                 ONE_REGION,
@@ -131,7 +131,7 @@ class SchemaChangeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"share: 100%, per: commit", "share: 50%"})
-    @Tag("slow")
+    @Tag("long")
     void injectedErrorsStillHitCommitsInTheirWindow(String fields) {
         RunResult result = run(
                 ONE_REGION,

@@ -77,7 +77,6 @@ class ImpactRunsTest {
 
     /** Each system changes all parameters at once for which a study would reuse its baseline. */
     @ParameterizedTest(name = "{0}, {1}")
-    @Tag("slow")
     @CsvSource(delimiter = '|', textBlock = """
             aurora-multi-az   | aurora.driver: proxy                | 60  | crash: {role: writer}
             aurora-multi-az   | aurora.driver: wrapper              | 60  | zone-outage: eu-west-1a
@@ -89,6 +88,7 @@ class ImpactRunsTest {
             dsql-single-region | health.detector: off               | 12  | zone-outage: eu-west-1a
             dsql-multi-region | routing.failures: 2                 | 15  | region-outage: eu-west-1
             """)
+    @Tag("long")
     void parametersThatTheBaselineCannotNoticeChangeNoFigure(String design, String settings, int seconds, String fault)
             throws InvalidScenario {
         boolean global = design.matches(".*(global|multi-region)");
@@ -152,7 +152,7 @@ class ImpactRunsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theRangeOfTheHeadlineNeedsNoMargin() throws Exception {
         Scenario scenario = ScenarioReader.read(
                 "a.yaml",

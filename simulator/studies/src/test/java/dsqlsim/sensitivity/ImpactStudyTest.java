@@ -17,7 +17,7 @@ class ImpactStudyTest {
     private static final String LATENCY = "latency.statement.p50";
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theWidestSwingIsOnTopAndBothEndsAreTold() throws InterruptedException {
         Impact impact = study("query-processor.statement-time", 1);
         Impact.Tornado tornado = impact.metrics().get(0);
@@ -40,7 +40,7 @@ class ImpactStudyTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void anEndThatTheTopologyForbidsIsNamed() throws InterruptedException {
         Impact impact = study("adjudicator.lease", 1);
         assertThat(impact.refused()).extracting(Impact.Refused::id).contains("adjudicator.lease");
@@ -54,7 +54,7 @@ class ImpactStudyTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void threadsNeverShow() throws InterruptedException {
         assertThat(ResultJson.text(study("journal.", 1))).isEqualTo(ResultJson.text(study("journal.", 2)));
     }

@@ -66,6 +66,7 @@ class RecoveryRangesTest {
     }
 
     @Test
+    @Tag("long")
     @Searched(SearchArea.VERDICTS)
     void theMedianStaysInsideTheRangeWhenOneParameterMoves() throws InvalidScenario {
         Scenario scenario = scenario(FAILURES.get(Campaign.firstSeed() % FAILURES.size()));
@@ -87,6 +88,7 @@ class RecoveryRangesTest {
     /** Downtimes that users have published, in seconds. The first is AWS's FIS template library, and the others are in the ledger's sources. */
     @ParameterizedTest
     @CsvSource({"1, 1.4", "1, 3", "1, 10.5", "1, 16", "0, 30", "2, 14.4", "2, 26", "4, 32", "5, 25", "5, 30"})
+    @Tag("long")
     void theRangeHoldsAPublicReport(int failure, double reported) throws InvalidScenario {
         RecoveryRange range = range(scenario(FAILURES.get(failure)));
 
@@ -155,6 +157,7 @@ class RecoveryRangesTest {
     }
 
     @Test
+    @Tag("long")
     void anIdleDatabaseHasANarrowerRange() throws InvalidScenario {
         RecoveryRange idle = range(scenario(FAILURES.get(1)));
         RecoveryRange busy = range(scenario(FAILURES.get(1), "workload.app.clients={count: 1, think: 50ms}"));
@@ -162,6 +165,7 @@ class RecoveryRangesTest {
     }
 
     @Test
+    @Tag("long")
     void aRangeSaysSoIfNothingWasVaried() throws InvalidScenario {
         Scenario scenario = scenario(FAILURES.get(0));
         for (String id : range(scenario).varied()) {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The SQL of docs/studies.md finds something in a study. */
 @Tag("external")
+@Tag("long")
 class StudiesPageTest {
     private static final Path PAGE = Path.of("../../docs/studies.md");
     private static final Pattern QUERY = Pattern.compile("```sql\n(.*?)```", Pattern.DOTALL);

@@ -282,6 +282,7 @@ class StudyTest {
     }
 
     @Test
+    @Tag("long")
     void howPreciseAStudyIsDoesNotHangOnWhoWasFirst() throws Exception {
         Study study = precise("{throughput: 4%, least: 4, most: 30}");
         StudyStore one = StudyStore.inMemory();

@@ -5,16 +5,12 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.report.WorkloadResult;
-import dsqlsim.validate.Case.CaseOutcome;
 import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 
-/** Every field measurement at small size. {@code ValidationTest} runs only a sample of each group by default. */
-@Tag("slow")
+/** Field measurements that no validation case can state. */
+@Tag("long")
 class FieldMeasurementsTest {
     /** The source of field-40 and field-41 does not say whether its two runs overlapped. */
     @Test
@@ -27,15 +23,5 @@ class FieldMeasurementsTest {
                 .workloads();
         assertThat(both.get(0).abortRate()).isCloseTo(0.0121, withinPercentage(25));
         assertThat(both.get(1).abortRate()).isCloseTo(0.0165, withinPercentage(25));
-    }
-
-    @TestFactory
-    Stream<DynamicTest> theModelIsNearEachReport() {
-        return Case.all().stream()
-                .filter(each -> each.isNamed("field"))
-                .map(each -> DynamicTest.dynamicTest(
-                        each.title(),
-                        () -> assertThat(new Campaign(false, 101, 1).run(each).found())
-                                .allMatch(CaseOutcome.MeasuredNumber::holds)));
     }
 }

@@ -6,6 +6,7 @@ import dsqlsim.testing.FullCheck;
 import dsqlsim.validate.Case.CaseOutcome;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -13,13 +14,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Runs validation cases at their small size. The gate runs the first case of each group, and {@code .ci/full} runs the others. With
+ * Runs validation cases at their small size. The gate runs a sample, and {@code .ci/full} runs the others. With
  * {@code -Dvalidation.full=true}, every case runs at full size with the three published seeds.
  */
 @Tag("sampled")
 class ValidationTest {
     private static final boolean FULL = Boolean.getBoolean("validation.full");
     private static final long[] SEEDS = FULL ? new long[] {101, 202, 303} : new long[] {101};
+    private static final Set<String> SAMPLE = Set.of("A1", "F-07", "C1a", "F3", "G1", "field-1");
     private static final List<Case> CASES = Case.all();
 
     @TestFactory
@@ -27,16 +29,10 @@ class ValidationTest {
         return Arrays.stream(SEEDS)
                 .boxed()
                 .flatMap(seed -> IntStream.range(0, CASES.size())
-                        .filter(i -> FULL || FullCheck.includes(startsGroup(i)))
+                        .filter(i -> FULL || FullCheck.includes(SAMPLE.contains(CASES.get(i).id())))
                         .mapToObj(i -> DynamicTest.dynamicTest(
                                 CASES.get(i).id() + " " + CASES.get(i).title() + ", seed " + seed,
                                 () -> holds(i, seed))));
-    }
-
-    private static boolean startsGroup(int number) {
-        return number == 0
-                || CASES.get(number).id().charAt(0)
-                        != CASES.get(number - 1).id().charAt(0);
     }
 
     private static void holds(int number, long seed) throws InterruptedException {

@@ -38,6 +38,7 @@ class JavaDnsCacheTest {
     }
 
     @Test
+    @Tag("long")
     void onlyTheJdbcPresetsHaveIt() {
         for (String library : ClientLibraries.names()) {
             String client = "workload.api.client=" + library;

@@ -66,6 +66,7 @@ class ConfirmedAdviceTest {
     }
 
     @Test
+    @Tag("long")
     void aSuspectIsNamedOnlyWhereItsRemedyHasAnEffect() {
         SystemFile system = Assessments.system(MANUAL_SWITCH, Assessments.FEW_RUNS);
         List<Symptom> lostRegion = symptoms(system, "region");
@@ -81,6 +82,7 @@ class ConfirmedAdviceTest {
     }
 
     @Test
+    @Tag("long")
     void aChangeThatBreaksAnObjectiveFixesNothing() {
         SystemFile system = Assessments.system(STRICT_STANDBY, Assessments.FEW_RUNS);
         List<Symptom> symptoms = symptoms(system, "zone");
@@ -96,6 +98,7 @@ class ConfirmedAdviceTest {
     }
 
     @Test
+    @Tag("long")
     void anOptionThatStillFailsIsNotRecommendedAndTheWholeCatalogueIsScreened() {
         AssessmentResult result = assess(
                 STRICT_STANDBY.replace("application: external", "application: {standby: none}"),
@@ -129,6 +132,7 @@ class ConfirmedAdviceTest {
     }
 
     @Test
+    @Tag("long")
     void aChangeThatStopsAnotherTargetFixesNothing() {
         // The first target misses its RTO anyway. That must not hide the new outage of the second one.
         SystemFile system = Assessments.system("""
@@ -150,6 +154,7 @@ class ConfirmedAdviceTest {
     }
 
     @Test
+    @Tag("long")
     void onlyARiseOfAbortsBeyondChanceIsASideEffect() {
         String text = """
                 dsqlsim: 1
@@ -183,6 +188,7 @@ class ConfirmedAdviceTest {
     }
 
     @Test
+    @Tag("long")
     void moreRetriesOfAHotRowLengthenItsTail() {
         String text = """
                 dsqlsim: 1

@@ -18,11 +18,11 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class OptionSearchTest {
     private final Trials trials = Assessments.trials();
 
     @Test
-    @Tag("slow")
     void noArchitectureBeatsTheRecommendationOnEveryCriterion() {
         SystemFile system = Assessments.system("""
                 dsqlsim: 1

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class PlantedFlawsTest {
     @Test
+    @Tag("long")
     void aServerWithoutBackupsNeedsThemBeforeALogArchive() {
         SystemFile system = Assessments.system("""
                 dsqlsim: 1
@@ -93,6 +94,7 @@ class PlantedFlawsTest {
     }
 
     @Test
+    @Tag("long")
     void aDelayOfTheServiceIsACauseWithoutARemedy() {
         assertThat(findings("app-outage", """
                 dsqlsim: 1
@@ -168,6 +170,7 @@ class PlantedFlawsTest {
     }
 
     @Test
+    @Tag("long")
     void rowsThatOneBundleFixesKeepTheirOwnCauses() {
         Scenario scenario = Assessments.read("""
                 dsqlsim: 1
@@ -192,6 +195,7 @@ class PlantedFlawsTest {
 
     /** One seed in six plants two flaws. */
     @Test
+    @Tag("long")
     @Searched(SearchArea.OTHER)
     void eachFlawIsOneFindingWithARemedyThatPasses() {
         long seed = 1L + Campaign.firstSeed();

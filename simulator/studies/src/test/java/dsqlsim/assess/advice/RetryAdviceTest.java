@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Advice retries as little as it can, says what it simulated, and never repeats a commit with an unknown outcome. */
-@Tag("slow")
+@Tag("long")
 class RetryAdviceTest {
     private static final String HOT_ROWS = """
             dsqlsim: 1

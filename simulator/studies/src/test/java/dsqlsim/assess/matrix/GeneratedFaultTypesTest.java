@@ -28,6 +28,7 @@ class GeneratedFaultTypesTest {
             "One row judges the slow servers of every architecture. Its second target on DSQL is a whole zone.");
 
     @Test
+    @Tag("long")
     void eachRowHasTheTypeOfItsFaultOrIsListed() throws InvalidScenario {
         Set<String> different = new TreeSet<>();
         for (Architecture design : Architectures.all()) {

@@ -134,7 +134,7 @@ class HiddenMissesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theTimeOfAManualTrafficSwitchIsAFactAndPartOfTheRange() throws InterruptedException {
         String text = GLOBAL + LOAD.formatted(", application: {standby: us-west-2, switch: operator}") + """
                 settings: {compare.decision-time: 30s}

@@ -36,6 +36,7 @@ class MissedRowTest {
     }
 
     @Test
+    @Tag("long")
     void theHealthCheckOfTheLoadBalancer() {
         String text = HOSTED + "objectives: {zone: {rto: 30s}}";
         assertThat(needs(text, "zone"))
@@ -45,6 +46,7 @@ class MissedRowTest {
     }
 
     @Test
+    @Tag("long")
     void severalTimersOfATrafficSwitchTogether() {
         assertThat(needs(HOSTED + "objectives: {region: {rto: 55s}}", "app-outage", "application.keep-alive=0s"))
                 .hasSizeGreaterThan(1)

@@ -49,6 +49,7 @@ class OneNameTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"dsql-multi-region", "aurora-global", "self-managed"})
+    @Tag("long")
     void theCostGrowsByTheStoragePriceTimesTheCopies(String written) {
         SplittableRandom random = new SplittableRandom(written.length());
         String topology = "topology.architecture=" + written;
@@ -94,6 +95,7 @@ class OneNameTest {
     }
 
     @Test
+    @Tag("long")
     void aMonitorStatesTheTimeToSwitchTraffic() {
         SystemFile system = Assessments.system(
                 SYSTEM.replace("name: app,", "name: app, application: {standby: us-east-2, switch: operator},"),

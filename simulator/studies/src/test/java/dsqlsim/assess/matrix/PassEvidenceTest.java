@@ -106,7 +106,7 @@ class PassEvidenceTest {
     }
 
     @Test
-    @Tag("sampled")
+    @Tag("long")
     void theLimitOfAMarginPassesWithNewSeeds() {
         TargetTrial trial = Assessments.firstTarget(aurora(4, 35), "zone");
         FoundMargin margin =
@@ -117,7 +117,7 @@ class PassEvidenceTest {
 
         assertThat(margin.reversed()).isTrue();
         assertThat(margin.limit()).isGreaterThan(margin.input().assumed());
-        int seeds = FullCheck.size(1, 12);
+        int seeds = 12;
         assertThat(4 * passes(35, seeds, atLimit)).isGreaterThanOrEqualTo(3L * seeds);
     }
 
@@ -172,6 +172,7 @@ class PassEvidenceTest {
     }
 
     @Test
+    @Tag("long")
     void aPassNamesTheAssumedFactsThatItNeeds() {
         SystemFile system = aurora(1, 90, Assessments.FEW_RUNS);
         RowTrial zone = RowTrial.of(Assessments.trials(), system, Assessments.row(system, "zone"))

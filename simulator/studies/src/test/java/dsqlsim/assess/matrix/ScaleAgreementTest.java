@@ -187,7 +187,7 @@ class ScaleAgreementTest {
 
     /** Both runs have one seed. The bounds leave room for three standard errors, because the runs diverge. */
     @Test
-    @Tag("slow")
+    @Tag("long")
     @Searched(SearchArea.VERDICTS)
     void aFewHotRowsKeepTheirContention() {
         SoftAssertions softly = new SoftAssertions();

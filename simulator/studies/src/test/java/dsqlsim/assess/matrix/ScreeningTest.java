@@ -69,6 +69,7 @@ class ScreeningTest {
     }
 
     @Test
+    @Tag("long")
     void aFailoverEndpointComesWithThePoolThatItNeeds() {
         SystemFile system = Assessments.system("""
                 dsqlsim: 1
@@ -86,6 +87,7 @@ class ScreeningTest {
     }
 
     @Test
+    @Tag("long")
     void aSecondaryThatGrowsTooSlowlyGetsAHigherMinimum() {
         SystemFile system = Assessments.system("""
                 dsqlsim: 1

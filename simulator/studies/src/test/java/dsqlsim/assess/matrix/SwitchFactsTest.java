@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A pass that needs a traffic switch names the assumed facts of that switch. */
-@Tag("slow")
+@Tag("long")
 class SwitchFactsTest {
     private static final String SYSTEM = """
             dsqlsim: 1

@@ -8,6 +8,7 @@ import dsqlsim.report.AssessmentResult.FailureEffect;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class SymptomTest {
     private static final String SYSTEM = """
             dsqlsim: 1
@@ -19,7 +20,6 @@ class SymptomTest {
             """;
 
     @Test
-    @Tag("slow")
     void aSmallerShareOfFailuresIsNoImprovementIfItLastsFarLonger() {
         TargetTrial steady =
                 Assessments.firstTarget(Assessments.system(SYSTEM.formatted(70), Assessments.FEW_RUNS), "first");

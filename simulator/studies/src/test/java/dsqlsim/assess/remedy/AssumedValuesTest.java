@@ -107,7 +107,7 @@ class AssumedValuesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aMissThatAnAssumptionDecidesNamesIt() {
         AssessmentResult result = assess(AssessmentStage.ADVICE);
         assertThat(AssessmentWords.gist(result)).contains("but another plausible value reverses that miss");

@@ -15,7 +15,6 @@ import dsqlsim.assess.matrix.TargetTrial;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.parse.Library;
-import dsqlsim.testing.FullCheck;
 import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.yaml.YamlMap;
 import java.util.ArrayList;
@@ -50,21 +49,18 @@ class RealSettingTest {
             """;
 
     @Test
-    @Tag("sampled")
+    @Tag("long")
     void everyChangeOfTheCatalogueHasOneRealSetting() {
         Set<Remedy> unused = new LinkedHashSet<>(Remedies.ALL);
         unused.addAll(UsualSetting.ALL);
         Set<String> unreal = new TreeSet<>();
         List<PlantedFlaw> flaws = new ArrayList<>(PlantedFlaw.parse(VARIANTS));
-        Set<String> titles = new TreeSet<>();
-        PlantedFlaw.all().stream()
-                .filter(each -> titles.add(each.title()) || FullCheck.isRunning())
-                .forEach(flaws::add);
+        flaws.addAll(PlantedFlaw.all());
         for (PlantedFlaw flaw : flaws) {
             SystemFile system = SystemFile.of(
                     AssessmentRequest.of(PlantedFlaw.plant(flaw.soundSystem(new SplittableRandom(1)), List.of(flaw))));
             Map<String, SystemChange> changes = new TreeMap<>();
-            for (Symptom symptom : symptoms(system, FullCheck.isRunning() ? ".*" : flaw.row())) {
+            for (Symptom symptom : symptoms(system)) {
                 for (Remedy remedy : Remedies.of(symptom)) {
                     for (SystemChange change : remedy.propose(symptom)) {
                         change.parts().forEach(part -> changes.put(part.text(), part));
@@ -116,8 +112,8 @@ class RealSettingTest {
                                 RealSetting.of(List.of(key), before, after).isPresent());
     }
 
-    /** Returns for each matching row a loss, and an outage that has every phase and every kind of error. */
-    private static List<Symptom> symptoms(SystemFile system, String rows) {
+    /** Returns for each row a loss, and an outage that has every phase and every kind of error. */
+    private static List<Symptom> symptoms(SystemFile system) {
         Map<String, Double> parts = new LinkedHashMap<>();
         Stream.of(RecoveryPhase.values()).forEach(each -> parts.put(each.id(), 20.0));
         FailureEffect effect = new FailureEffect(9e3, 9e3, "some fail", 9e3, 9e3, parts, null, null, null);
@@ -145,7 +141,6 @@ class RealSettingTest {
         CellMeasurement measured =
                 new CellMeasurement(Verdict.MISSED, Verdict.MISSED, Verdict.MISSED, effect, evidence, 9e3, null, null);
         return system.failures().stream()
-                .filter(row -> row.name().matches(rows))
                 .map(row -> new TargetTrial(system, row, row.targets().get(0), List.of(), null, measured, null))
                 .flatMap(trial ->
                         Stream.of(ObjectivePart.RTO, ObjectivePart.RPO).map(part -> new Symptom(trial, part, false)))

@@ -131,7 +131,7 @@ class ServiceRowsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void anIsolatedApplicationNeedsAStandby() {
         Symptom symptom = symptom(system(GLOBAL, "application: {standby: none}", "region: {rto: 5m}", ""), "partition");
 
@@ -182,7 +182,7 @@ class ServiceRowsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void eachRemedyOfAStrictPairLetsCommitsContinue() {
         String topology = "{architecture: self-managed, regions: [us-east-1]}";
         String strict = "self-managed.standby: sync, self-managed.failover: automatic";
@@ -195,7 +195,7 @@ class ServiceRowsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aFailoverReplacesASlowWriter() {
         String busy = "engine.capacity: 2, engine.statement-time: 40ms";
         Symptom symptom = symptom(system(ONE_REGION, "timeout: 3s", "infrastructure: {rto: 10m}", busy), "slow");
@@ -204,7 +204,7 @@ class ServiceRowsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aTableRewriteOfTheFileIsWatchedUntilItReleasesItsLock() {
         String text = system(ONE_REGION, "timeout: 2s", "application: {rto: 30s}", "")
                         .text() + "faults: [{id: rewrite, at: 15s, schema-change: {holds: 90s}}]";

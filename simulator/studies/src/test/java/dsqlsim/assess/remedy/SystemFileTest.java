@@ -18,7 +18,6 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.Library;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullCheck;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +34,7 @@ class SystemFileTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void overridesInTheFileActLikeTheOptions() {
         String[] overrides = {
             "workload.web.arrivals=70/s",
@@ -78,12 +77,11 @@ class SystemFileTest {
 
     /** Every bundled scenario, on every architecture that fits it, gives valid scenarios for all targets. */
     @Test
-    @Tag("sampled")
+    @Tag("long")
     void everyCellScenarioIsValid() {
-        int step = FullCheck.size(48, 1);
-        for (int i = 0; i < Library.NAMES.size(); i += step) {
-            Campaign.running(Library.NAMES.get(i));
-            AssessmentRequest request = AssessmentRequest.of(Assessments.read(Library.bundled(Library.NAMES.get(i))));
+        for (String name : Library.NAMES) {
+            Campaign.running(name);
+            AssessmentRequest request = AssessmentRequest.of(Assessments.read(Library.bundled(name)));
             if (request.refusal().isPresent()) {
                 continue;
             }
@@ -92,7 +90,7 @@ class SystemFileTest {
                 Optional<SystemFile> system =
                         architecture.equals(own.architecture()) ? Optional.of(own) : own.on(architecture);
                 assertThat(system.isPresent())
-                        .as("%s on %s", Library.NAMES.get(i), architecture.name())
+                        .as("%s on %s", name, architecture.name())
                         .isEqualTo(Port.to(own.scenario(), architecture).fits());
                 system.ifPresent(SystemFileTest::readEveryCell);
             }

@@ -16,6 +16,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class DeterminismCheckTest {
     private static Function<EventListener, Trial> run(Scenario scenario, long seed) {
         return listener ->
@@ -23,7 +24,6 @@ class DeterminismCheckTest {
     }
 
     @Test
-    @Tag("slow")
     @Searched(SearchArea.SAFETY)
     void drawnScenariosRunTheSameTwice() throws Exception {
         for (int number : Campaign.seeds(5)) {
@@ -35,7 +35,6 @@ class DeterminismCheckTest {
 
     /** Another run's result stands for what chance might have made of this one. */
     @Test
-    @Tag("slow")
     void aRunThatIsNotTheSameIsAFinding() throws Exception {
         String text = Exploration.drawn(11, 0, Budget.ANY);
         CheckedRun.Result other = CheckedRun.run(Exploration.drawn(11, 1, Budget.ANY), Budget.ANY);
@@ -46,7 +45,6 @@ class DeterminismCheckTest {
     }
 
     @Test
-    @Tag("slow")
     void theFirstEventThatDiffersIsNamed() throws Exception {
         Scenario scenario = CheckedRun.read(Exploration.drawn(11, 0, Budget.ANY));
         assertThat(DeterminismCheck.where(run(scenario, 1), run(scenario, 2)))

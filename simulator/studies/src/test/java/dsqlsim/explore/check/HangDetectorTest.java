@@ -76,7 +76,7 @@ class HangDetectorTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void waitingCommitsShareTheirPromiseTimers() throws InvalidScenario {
         CheckedRun.Result result = CheckedRun.run(CheckedRun.read(BUSY), Budget.ANY);
         assertThat(result.violations()).isEmpty();

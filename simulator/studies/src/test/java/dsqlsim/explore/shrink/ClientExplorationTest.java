@@ -37,7 +37,7 @@ class ClientExplorationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"dsql-multi-region", "aurora-multi-az"})
-    @Tag("slow")
+    @Tag("long")
     void generatedScenariosAreValidAndUseEveryKey(String architecture) throws InvalidScenario {
         ScenarioGenerator random = new ScenarioGenerator(
                 new Request(5, 1, 0, Budget.ANY, PlantedBug.NONE, null, architecture, false, false, 1));
@@ -57,7 +57,7 @@ class ClientExplorationTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aClientThatWaitsByItsOwnSettingIsNoViolation() throws InvalidScenario {
         assertThat(CheckedRun.run(CheckedRun.read(WAITING), Budget.SURVIVABLE).violations())
                 .anyMatch(each -> each.check().equals(Violation.STUCK));
@@ -78,7 +78,7 @@ class ClientExplorationTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shrinkingKeepsOnlyTheClientKeysThatAreNeeded() throws InvalidScenario {
         String text = """
                 dsqlsim: 1

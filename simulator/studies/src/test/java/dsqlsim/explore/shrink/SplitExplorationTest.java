@@ -43,7 +43,7 @@ class SplitExplorationTest {
 
     @ParameterizedTest
     @EnumSource(Budget.class)
-    @Tag("slow")
+    @Tag("long")
     @Searched(SearchArea.SAFETY)
     void generatedSplitsAreSafeAndEnd(Budget budget) throws Exception {
         ScenarioGenerator random = new ScenarioGenerator(request(budget, null));
@@ -87,7 +87,7 @@ class SplitExplorationTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void shrinkingRemovesNeedlessSplitsAndAutomaticSizes() throws Exception {
         String text = SPLITS.replace("shards: 1, partitions: 1", "shards: auto, partitions: auto, cluster: new")
                         .replace("duration: 6s", "duration: 2s")

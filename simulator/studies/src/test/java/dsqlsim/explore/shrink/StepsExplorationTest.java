@@ -35,7 +35,7 @@ class StepsExplorationTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void generatedScenariosAreValidAndUseEveryVerb() throws InvalidScenario {
         List<String> texts = withSteps(120);
         for (String text : texts) {
@@ -47,7 +47,7 @@ class StepsExplorationTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aRecordedScheduleOffersTheSameTransactions() throws InvalidScenario {
         for (String text : withSteps(16)) {
             Draft generated = Draft.of(text).put("duration", "3s");
@@ -84,7 +84,7 @@ class StepsExplorationTest {
 
     @ParameterizedTest
     @EnumSource(value = PlantedBug.class, names = "ENGINE_.*", mode = EnumSource.Mode.MATCH_ALL)
-    @Tag("slow")
+    @Tag("long")
     void findsEachBugOfTheLockingEngine(PlantedBug bug) throws InterruptedException {
         Request request = new Request(1, RUNS, 0, Budget.ANY, bug, null, null, true, false, 1);
         assertThat(ExplorationTest.explore(request).findings()).isNotEmpty();

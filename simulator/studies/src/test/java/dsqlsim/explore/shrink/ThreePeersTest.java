@@ -32,7 +32,7 @@ class ThreePeersTest {
         "needed-link, 1, 1",
         "second-peer-lost, 2, 1",
     })
-    @Tag("slow")
+    @Tag("long")
     void membershipChangesOnlyWhenNeeded(String name, long evictions, long readmissions) throws Exception {
         CheckedRun.Result result = CheckedRun.run(scenario(name), Budget.ANY);
 
@@ -59,7 +59,7 @@ class ThreePeersTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void generatedClustersHaveTwoOrThreePeersNearAndFar() throws Exception {
         ScenarioGenerator generator =
                 new ScenarioGenerator(new Request(1, 200, 0, Budget.ANY, PlantedBug.NONE, null, null, true, false, 1));

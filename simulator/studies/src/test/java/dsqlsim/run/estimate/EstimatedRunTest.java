@@ -107,6 +107,7 @@ class EstimatedRunTest {
     }
 
     @Test
+    @Tag("long")
     void aScenarioThatFitsIsExactAndHasTheMetricsOfItsPhases() throws InvalidScenario {
         Scenario scenario = scenario(BUDGET + 1_000_000, "workload.api.arrivals=50/s", "objectives={rto: 5s}");
         Architecture design = scenario.topology().design();
@@ -208,6 +209,7 @@ class EstimatedRunTest {
     }
 
     @Test
+    @Tag("long")
     void theTriesOfARunWithoutDurationShareTheBudget() throws InvalidScenario {
         Scenario open = ScenarioReader.read("open.yaml", """
                 dsqlsim: 1
@@ -262,6 +264,7 @@ class EstimatedRunTest {
     }
 
     @Test
+    @Tag("long")
     void clientsThatAreCutOffAreSampled() throws InvalidScenario {
         Scenario scenario = scenario(
                 "duration=9m",
@@ -492,6 +495,7 @@ class EstimatedRunTest {
     }
 
     @Test
+    @Tag("long")
     void theStatedLengthOfAFaultHasNoMargin() throws InvalidScenario {
         for (int minutes : List.of(55, 65, 70)) {
             // The outage of a connection failure begins late.
@@ -531,6 +535,7 @@ class EstimatedRunTest {
     }
 
     @Test
+    @Tag("long")
     void theBacklogOfALongOutageHasItsRealSize() throws InvalidScenario {
         Scenario scenario = scenario(
                 "duration=15m",

@@ -30,6 +30,7 @@ class OutageBacklogTest {
         """;
 
     @Test
+    @Tag("long")
     void clientsWithoutAWaitLimitQueueDuringTheWholeOutage() throws InvalidScenario {
         compare("dsql-single-region", 600, "never", 120, 1);
     }

@@ -87,7 +87,7 @@ class ScaleModelTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void costsReferToTheRealLoad() throws InvalidScenario {
         Scenario scenario = read("""
                 duration: 10s
