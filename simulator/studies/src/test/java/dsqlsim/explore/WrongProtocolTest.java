@@ -31,8 +31,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Mutation tests. Each mutant in {@code wrong-protocols.txt} changes one rule of the source. The test compiles it and generates scenarios
  * until the named invariant or check fails.
  *
- * <p>Each mutant needs a compilation and a cold class loader. {@code -Ddsqlsim.wrong} takes {@code all} (the default), {@code soon}
- * (every quickly found mutant) or a list of names. {@code -Ddsqlsim.update=true} records the number of runs that each mutant needs.
+ * <p>{@code -Ddsqlsim.wrong} takes {@code all} (the default), {@code soon} (every quickly found mutant) or a list of
+ * names. {@code -Ddsqlsim.update=true} records the number of runs that each mutant needs.
  */
 @Tag("slow")
 public class WrongProtocolTest {

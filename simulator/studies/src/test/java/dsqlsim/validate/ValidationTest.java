@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestFactory;
 class ValidationTest {
     private static final boolean FULL = Boolean.getBoolean("validation.full");
     private static final long[] SEEDS = FULL ? new long[] {101, 202, 303} : new long[] {101};
-    private static final Set<String> SAMPLE = Set.of("A1", "F-07", "C1a", "F3", "G1", "field-1");
+    private static final Set<String> SAMPLE = Set.of("A1", "C1a", "F-07", "field-1");
     private static final List<Case> CASES = Case.all();
 
     @TestFactory

@@ -38,7 +38,10 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Compares the verdicts and the contention of the scale model with those at full size. The designed cells aim at known weak spots. */
+/**
+ * Compares the verdicts and the contention of the scale model with those at full size. The designed cells aim at known
+ * weak spots.
+ */
 class ScaleAgreementTest {
     /** The designed cell that the gate runs. */
     private static final int SAMPLE = 6;

@@ -15,6 +15,9 @@ import dsqlsim.assess.matrix.TargetTrial;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.parse.Library;
+import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.yaml.YamlMap;
 import java.util.ArrayList;
@@ -53,36 +56,56 @@ class RealSettingTest {
     void everyChangeOfTheCatalogueHasOneRealSetting() {
         Set<Remedy> unused = new LinkedHashSet<>(Remedies.ALL);
         unused.addAll(UsualSetting.ALL);
-        Set<String> unreal = new TreeSet<>();
         List<PlantedFlaw> flaws = new ArrayList<>(PlantedFlaw.parse(VARIANTS));
-        flaws.addAll(PlantedFlaw.all());
+        Set<String> titles = new TreeSet<>();
+        PlantedFlaw.all().stream().filter(each -> titles.add(each.title())).forEach(flaws::add);
         for (PlantedFlaw flaw : flaws) {
-            SystemFile system = SystemFile.of(
-                    AssessmentRequest.of(PlantedFlaw.plant(flaw.soundSystem(new SplittableRandom(1)), List.of(flaw))));
-            Map<String, SystemChange> changes = new TreeMap<>();
-            for (Symptom symptom : symptoms(system)) {
-                for (Remedy remedy : Remedies.of(symptom)) {
-                    for (SystemChange change : remedy.propose(symptom)) {
-                        change.parts().forEach(part -> changes.put(part.text(), part));
-                        unused.remove(remedy);
-                    }
+            unused.removeAll(checkChanges(flaw, flaw.row()));
+        }
+        assertThat(unused).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    @Searched(SearchArea.OTHER)
+    void soHasEveryChangeForAnyRowOfAFlawedSystem() {
+        List<PlantedFlaw> flaws = new ArrayList<>(PlantedFlaw.all());
+        flaws.addAll(PlantedFlaw.parse(VARIANTS));
+
+        assertThat(checkChanges(flaws.get(Campaign.firstSeed() % flaws.size()), ".*"))
+                .isNotEmpty();
+    }
+
+    /** Checks the changes that are proposed for the matching rows, and returns their remedies. */
+    private static Set<Remedy> checkChanges(PlantedFlaw flaw, String rows) {
+        String sound = flaw.soundSystem(new SplittableRandom(1L + Campaign.firstSeed()));
+        SystemFile system = SystemFile.of(AssessmentRequest.of(PlantedFlaw.plant(sound, List.of(flaw))));
+        Campaign.input("scenario.yaml", system.text());
+        Set<Remedy> used = new LinkedHashSet<>();
+        Set<String> unreal = new TreeSet<>();
+        Map<String, SystemChange> changes = new TreeMap<>();
+        for (Symptom symptom : symptoms(system, rows)) {
+            for (Remedy remedy : Remedies.of(symptom)) {
+                for (SystemChange change : remedy.propose(symptom)) {
+                    change.parts().forEach(part -> changes.put(part.text(), part));
+                    used.add(remedy);
                 }
             }
-            changes.forEach((text, change) -> SystemChange.changed(system, List.of(change))
-                    .ifPresent(after -> {
-                        if (!isReal(system, after) || !setsOneThing(system, after)) {
-                            unreal.add(system.architecture().name() + ": " + text
-                                    + FileEdits.values(system, after).keySet());
-                        }
-                        List<AssessmentRequest> review = List.of(
-                                AssessmentRequest.of(system.scenario()), AssessmentRequest.of(after.scenario()));
-                        assertThat(ComparableDesigns.differences(review, true))
-                                .as("a review of a file and its remedy: %s", text)
-                                .isEmpty();
-                    }));
         }
+        changes.forEach((text, change) -> SystemChange.changed(system, List.of(change))
+                .ifPresent(after -> {
+                    if (!isReal(system, after) || !setsOneThing(system, after)) {
+                        unreal.add(system.architecture().name() + ": " + text
+                                + FileEdits.values(system, after).keySet());
+                    }
+                    List<AssessmentRequest> review = List.of(
+                            AssessmentRequest.of(system.scenario()), AssessmentRequest.of(after.scenario()));
+                    assertThat(ComparableDesigns.differences(review, true))
+                            .as("a review of a file and its remedy: %s", text)
+                            .isEmpty();
+                }));
         assertThat(unreal).isEmpty();
-        assertThat(unused).isEmpty();
+        return used;
     }
 
     @Test
@@ -112,8 +135,8 @@ class RealSettingTest {
                                 RealSetting.of(List.of(key), before, after).isPresent());
     }
 
-    /** Returns for each row a loss, and an outage that has every phase and every kind of error. */
-    private static List<Symptom> symptoms(SystemFile system) {
+    /** Returns for each matching row a loss, and an outage that has every phase and every kind of error. */
+    private static List<Symptom> symptoms(SystemFile system, String rows) {
         Map<String, Double> parts = new LinkedHashMap<>();
         Stream.of(RecoveryPhase.values()).forEach(each -> parts.put(each.id(), 20.0));
         FailureEffect effect = new FailureEffect(9e3, 9e3, "some fail", 9e3, 9e3, parts, null, null, null);
@@ -141,6 +164,7 @@ class RealSettingTest {
         CellMeasurement measured =
                 new CellMeasurement(Verdict.MISSED, Verdict.MISSED, Verdict.MISSED, effect, evidence, 9e3, null, null);
         return system.failures().stream()
+                .filter(row -> row.name().matches(rows))
                 .map(row -> new TargetTrial(system, row, row.targets().get(0), List.of(), null, measured, null))
                 .flatMap(trial ->
                         Stream.of(ObjectivePart.RTO, ObjectivePart.RPO).map(part -> new Symptom(trial, part, false)))
