@@ -8,6 +8,8 @@ import dsqlsim.apptest.FaultPlan;
 import dsqlsim.apptest.FaultType;
 import dsqlsim.apptest.SimulatedApp;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plans give the same histories in another JVM, in any order. {@code -Ddsqlsim.other-java=HOME} selects that JVM's JDK. */
-@Tag("campaign")
+@Tag("slow")
 class RepeatabilityTest {
     /** Prints the histories of the first plans. */
     static final class OtherProcess {
@@ -59,8 +61,9 @@ class RepeatabilityTest {
     }
 
     @Test
+    @Searched(SearchArea.OTHER)
     void anotherProcessGivesTheSameHistories(@TempDir Path folder) throws Exception {
-        int plans = Campaign.size(3, 60, 200);
+        int plans = 3;
         Path output = folder.resolve("histories.txt");
         String home = System.getProperty("dsqlsim.other-java", System.getProperty("java.home"));
         Process process = new ProcessBuilder(
@@ -80,16 +83,18 @@ class RepeatabilityTest {
         List<String> here = new ArrayList<>();
         try {
             for (int seed = plans - 1; seed >= 0; seed--) {
-                Campaign.running("seed " + seed);
+                Campaign.running(Campaign.input("plan.txt", plan(seed).toString()));
                 here.addAll(0, history(seed).lines().toList());
             }
-            Campaign.running("seeds 0 to " + (plans - 1) + " in the other process");
+            Campaign.running("the plans in the other process");
             assertThat(process.waitFor()).isZero();
         } finally {
             process.destroy();
         }
         List<String> there = Files.readAllLines(output, UTF_8);
-        assertThat(here).anyMatch(line -> line.contains("FAULT"));
+        if (!Campaign.isSearch()) {
+            assertThat(here).anyMatch(line -> line.contains("FAULT"));
+        }
         for (int i = 0; i < Math.min(here.size(), there.size()); i++) {
             assertThat(there.get(i))
                     .as("after %s", String.join("\n", here.subList(Math.max(0, i - 12), i)))

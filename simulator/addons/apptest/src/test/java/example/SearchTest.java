@@ -12,7 +12,7 @@ import dsqlsim.apptest.FaultType;
 import dsqlsim.apptest.MustCover;
 import dsqlsim.apptest.SimulatedApp;
 import dsqlsim.apptest.Situation;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullCheck;
 import dsqlsim.vocabulary.Warning;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -267,9 +267,9 @@ class SearchTest {
     }
 
     @Test
-    @Tag("campaign")
+    @Tag("sampled")
     void aJqwikReplayHasTheSameInputs() {
-        if (!Campaign.isFull()) {
+        if (!FullCheck.isRunning()) {
             System.setProperty("dsqlsim.seed", "1");
         }
         try {

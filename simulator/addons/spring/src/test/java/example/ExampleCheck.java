@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the reports of the example project. Maven runs this after it has built the example with each version of Spring Boot. */
-@Tag("campaign")
 @ParameterizedClass(name = "Spring Boot {0}")
 @ValueSource(ints = {3, 4})
 class ExampleCheck {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
 import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,7 +48,6 @@ class DistributionTest {
         return new double[] {origin / 1e6 + sum / n, (squares - sum * sum / n) / (n - 1)};
     }
 
-    @Tag("campaign")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -67,10 +65,10 @@ class DistributionTest {
                 "mix(91% pareto(0.235ms, 10), 9% exponential(1.66ms))",
                 "mix(50% mix(50% 1ms + exponential(1ms), 50% uniform(0s, 5ms)), 50% exponential(2ms))"
             })
-    @FullOnly
+    @Tag("long")
     void kolmogorovDistanceIsSmallEvenForAMillionDraws(String text) {
         Distribution law = DistributionParser.parse(text);
-        for (long seed : Arrays.copyOf(SEEDS, Campaign.size(1, SEEDS.length))) {
+        for (long seed : SEEDS) {
             Campaign.running("seed " + seed);
             assertThat(distance(law, Randomness.key(seed, text), 1_000_000)).isLessThan(1.9495 / 1000);
         }

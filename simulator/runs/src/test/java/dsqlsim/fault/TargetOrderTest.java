@@ -10,6 +10,8 @@ import dsqlsim.scenario.Architectures;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -39,9 +41,9 @@ class TargetOrderTest {
     }
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.VERDICTS)
     void reorderingTheTargetsOfAFaultLeavesTheFailedNodesTheSame() throws Exception {
-        for (int seed : Campaign.seeds(Campaign.size(40, 600))) {
+        for (int seed : Campaign.seeds(40)) {
             Random random = new Random(Randomness.mix(seed));
             Architecture design = random.nextInt(3) > 0
                     ? Architectures.of(Architecture.Family.DSQL, random.nextBoolean())
@@ -57,6 +59,7 @@ class TargetOrderTest {
                 targets.add("{role: " + pick(roles, random) + filter + "}");
             }
             String fault = "{at: 500ms, " + pick(List.of("crash", "crash", "pause"), random) + ": ";
+            Campaign.input("fault.txt", design.name() + " " + fault + targets + "}");
             List<String> first = failed(design, fault + targets + "}");
             Collections.rotate(targets, 1 + random.nextInt(targets.size() - 1));
             assertThat(failed(design, fault + targets + "}"))

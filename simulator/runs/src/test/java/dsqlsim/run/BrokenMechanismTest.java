@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,7 +44,7 @@ class BrokenMechanismTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aLogTakenOverEntryByEntryLosesWhatWasCommitted() {
         // It takes a leader that was cut off with an append on its way, and a newer entry in its place: not every seed
         // has both.

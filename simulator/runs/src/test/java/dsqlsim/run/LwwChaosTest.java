@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,7 +59,8 @@ class LwwChaosTest {
     }
 
     @ParameterizedTest
-    @Tag("campaign")
+    @Tag("slow")
+    @Searched(SearchArea.OTHER)
     @ValueSource(
             strings = {
                 "crash, pause, slow",
@@ -67,11 +70,10 @@ class LwwChaosTest {
                 "crash, pause, slow, zone-outage, partition, impair, clock"
             })
     void nothingIsLostAndAllArrives(String kinds) {
-        for (int seed : Campaign.seeds(Campaign.size(1, 2, 4))) {
-            RunResult result = Told.run(TEXT.replace("KINDS", kinds), "seed=" + (seed + 1));
-            assertThat(result.verdict()).isNotEqualTo(RunVerdict.VIOLATED);
-            keepsAll(result);
-        }
+        String text = TEXT.replace("KINDS", kinds) + "seed: " + (Campaign.firstSeed() + 1) + "\n";
+        RunResult result = Told.run(Campaign.input("scenario.yaml", text));
+        assertThat(result.verdict()).isNotEqualTo(RunVerdict.VIOLATED);
+        keepsAll(result);
     }
 
     /** Nothing lost, and nothing out of reach when the other region is out in the end: it has all. */

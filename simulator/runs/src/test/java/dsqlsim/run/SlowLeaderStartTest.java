@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.RunResult;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.vocabulary.EventTypes;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -13,7 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A lost leader has one successor, however long that successor needs to start. */
 @Tag("slow")
-@Tag("campaign")
 class SlowLeaderStartTest {
     private static final String SYSTEM = """
             dsqlsim: 1
@@ -30,6 +31,7 @@ class SlowLeaderStartTest {
     private static final List<String> START_TIMES = List.of("500ms", "25ms", "uniform(1ms, 500ms)", "60ms", "250ms");
 
     @Test
+    @Searched(SearchArea.OTHER)
     void replicasRefuseAStandbyThatCannotHearTheWinner() {
         String faults =
                 "crash: {role: adjudicator-leader}}, {at: 1s, for: 600ms, partition: {between: [[us-east-1b], [us-east-1c]]}";
@@ -48,13 +50,17 @@ class SlowLeaderStartTest {
             2 | region-outage: us-east-2                      | leader-placement=us-east-2
             3 | region-outage: us-east-2                      | leader-placement=us-east-2
             """)
+    @Searched(SearchArea.OTHER)
     void winnersDoNotDeposeEachOther(int regions, String fault, String setting) {
-        for (int seed : Campaign.seeds(Campaign.size(5, 25, 50))) {
-            RunResult result = Told.safe(Told.run(
-                    SYSTEM.formatted(TOPOLOGIES.get(regions - 1), fault),
-                    "seed=" + seed,
-                    "adjudicator." + setting,
-                    "adjudicator.election-time=" + START_TIMES.get(seed % START_TIMES.size())));
+        for (int seed : Campaign.seeds(START_TIMES.size())) {
+            String[] overrides = {
+                "seed=" + seed,
+                "adjudicator." + setting,
+                "adjudicator.election-time=" + START_TIMES.get(seed % START_TIMES.size())
+            };
+            Campaign.input("overrides.txt", String.join("\n", overrides));
+            String text = Campaign.input("scenario.yaml", SYSTEM.formatted(TOPOLOGIES.get(regions - 1), fault));
+            RunResult result = Told.safe(Told.run(text, overrides));
             assertThat(result.events())
                     .as("seed %d: %s", seed, result.events())
                     .filteredOn(each -> each.type().equals(EventTypes.ELECTED))

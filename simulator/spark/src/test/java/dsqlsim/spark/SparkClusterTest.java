@@ -2,7 +2,6 @@ package dsqlsim.spark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -19,8 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Jobs on a real cluster of a master and two workers: what is lost on the way never shows. A normal build runs one job, and {@code .ci/full} runs the others. */
-@Tag("slow")
+/** Jobs on a real cluster of a master and two workers: what is lost on the way never shows. {@code .ci/full spark} runs them. */
+@Tag("long")
 class SparkClusterTest {
     @TempDir
     private static Path folder;
@@ -61,7 +60,6 @@ class SparkClusterTest {
     }
 
     @Test
-    @FullOnly
     void aStudyOutlivesAWorkerAndItsDriver() throws IOException, InterruptedException {
         Path there = folder.resolve("there");
         String[] study = {
@@ -96,7 +94,6 @@ class SparkClusterTest {
     }
 
     @Test
-    @FullOnly
     void aRiskStudyResumesAfterItsDriverIsKilled() throws IOException, InterruptedException {
         Path there = folder.resolve("risk-there");
         String[] risk = {"risk", "aurora-zone-outage", "--architectures", "aurora-multi-az", "--runs", "12", "--out"};
@@ -116,7 +113,6 @@ class SparkClusterTest {
     }
 
     @Test
-    @FullOnly
     void anExplorationFindsTheSameFirst() throws IOException, InterruptedException {
         String[] exploration = {"explore", "--bug", "no-conflict-check", "--runs", "100", "--no-shrink", "--out"};
         Path here = folder.resolve("found-here");
@@ -129,7 +125,6 @@ class SparkClusterTest {
     }
 
     @Test
-    @FullOnly
     void aSearchOfObjectivesFindsTheSameMiss() throws IOException, InterruptedException {
         Path system = Files.writeString(folder.resolve("no-standby.yaml"), """
                 dsqlsim: 1

@@ -16,7 +16,6 @@ import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -108,7 +107,7 @@ class DrillSafetyTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aMissThatTheDrillsOwnWaitDecidedIsUnknown() throws Exception {
         RunResult result = withUnlistedSessions(false);
 
@@ -119,7 +118,7 @@ class DrillSafetyTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aStallOfTheDatabaseStillMissesAlthoughLoginsWaited() throws Exception {
         RunResult result = withUnlistedSessions(true);
 
@@ -130,7 +129,7 @@ class DrillSafetyTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void theBoundHoldsWithCancelRequestsASocketTimeoutAndAProxyThatCloses() throws Exception {
         try (RunningDrill drill = new RunningDrill(Sandbox.url(port))) {
             assertThat(drill.throughLockQueue(port, () -> {})).isBetween(1, SESSIONS);
@@ -143,7 +142,7 @@ class DrillSafetyTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void theBoundHoldsWhileCommitsWaitForAStandby() throws Exception {
         try (Relay relay = new Relay(port);
                 RunningDrill drill = new RunningDrill(Sandbox.url(relay.port()))) {
@@ -159,7 +158,7 @@ class DrillSafetyTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void theBoundHoldsWhileLoginsWait() throws Exception {
         try (RunningDrill drill = new RunningDrill(Sandbox.url(port) + "?connect_timeout=2")) {
             try (Connection holder = DriverManager.getConnection(
@@ -178,7 +177,7 @@ class DrillSafetyTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void theBoundHoldsBehindTwoProxiesAndWhileTheAuditWaits() throws Exception {
         try (Relay first = new Relay(port);
                 Relay second = new Relay(port);
@@ -201,7 +200,7 @@ class DrillSafetyTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aSchemaWhoseCreationWaitsForAStandbyIsNamed() throws Exception {
         restartWith("synchronous_standby_names = 'absent'");
         List<String> lines = new ArrayList<>();
@@ -244,7 +243,7 @@ class DrillSafetyTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void logicalReplicationSurvivesADrillWithoutDdl() throws Exception {
         restartWith("wal_level = logical");
         int copy = sandbox.startPostgres("copy");

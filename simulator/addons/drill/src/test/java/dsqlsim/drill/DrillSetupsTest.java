@@ -12,7 +12,6 @@ import dsqlsim.cli.Driller.FaultCommand;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +49,7 @@ class DrillSetupsTest {
 
     /** The abandoned sessions never answer. The first move leaves them on the server, and the second leads to another server. */
     @Test
-    @FullOnly
+    @Tag("long")
     void silentSessionsDoNotBlockTheRecoveryBehindAProxy() throws Exception {
         try (Relay relay = new Relay(port);
                 RunningDrill drill = new RunningDrill(Sandbox.url(relay.port()))) {
@@ -71,7 +70,7 @@ class DrillSetupsTest {
 
     /** The clients give up before a login to the first host does. */
     @ParameterizedTest
-    @FullOnly
+    @Tag("long")
     @ValueSource(
             strings = {
                 "target_session_attrs=read-write&connect_timeout=2",
@@ -92,7 +91,7 @@ class DrillSetupsTest {
 
     /** The JVM's own setting would cache the name for ever. A private hosts file stands for DNS. */
     @Test
-    @FullOnly
+    @Tag("long")
     void aFailoverByDnsFollowsTheScenariosTtl() throws Exception {
         Path hosts = Files.writeString(sandbox.folder.resolve("hosts"), "127.0.0.1 localhost\n");
         Path file =
@@ -119,7 +118,7 @@ class DrillSetupsTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aStrayErrorDoesNotShowThatACommandHadAnEffect() throws Exception {
         Scenario scenario = Drills.scenario(
                 APP.replace(" retry: none,", ""), "workload.app.timeout=5m", "objectives.infrastructure.within=1m");
@@ -133,7 +132,7 @@ class DrillSetupsTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aCommandThatOutlastsTheLoadVerifiesNothingAlthoughServiceReturned() throws Exception {
         var command = new FaultCommand(3 * SECOND, "while [ -d " + sandbox.folder + " ]; do sleep 1; done");
         try (RunningDrill drill =
@@ -146,7 +145,7 @@ class DrillSetupsTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aStallBehindABusyPoolNeverPasses() throws Exception {
         Scenario scenario = Drills.scenario(
                 APP.replace("10m", "2s"),
@@ -166,7 +165,7 @@ class DrillSetupsTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aRegionDrillWithoutWritesPassesNeitherTheApplicationNorTheRpo() throws Exception {
         Scenario scenario = Drills.scenario(
                 APP.replace("infrastructure", "region")

@@ -12,7 +12,6 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.testing.BuildConsole;
-import dsqlsim.testing.Campaign;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,9 +65,9 @@ final class Drills {
                 .run(line -> seen.compareAndSet(false, line.matches(statusLine)), seen::get);
     }
 
-    /** Returns false, with a warning, if a busy machine distorted the drill. A large campaign needs an idle one, and compares all. */
+    /** Returns false, with a warning, if a busy machine distorted the drill. */
     static boolean isComparable(RunResult drilled) {
-        if (drilled.run().measured().onSchedule() || Campaign.isLarge()) {
+        if (drilled.run().measured().onSchedule()) {
             return true;
         }
         String warning = "[WARNING] A drill is not compared with the simulation, because "

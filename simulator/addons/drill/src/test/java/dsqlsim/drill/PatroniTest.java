@@ -6,8 +6,10 @@ import dsqlsim.drill.PatroniCluster.Replication;
 import dsqlsim.drill.PatroniCluster.Timers;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.testing.FullOnly;
+import dsqlsim.testing.Rate;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -27,8 +29,7 @@ import org.junit.jupiter.api.Test;
  * caused early, halfway and late in the agent's loop, because that position decides most of the downtime.
  */
 @Tag("external")
-@Tag("campaign")
-@FullOnly
+@Tag("long")
 class PatroniTest {
     private static final String CLUSTER = """
             dsqlsim: 1
@@ -42,6 +43,9 @@ class PatroniTest {
 
     private static final double[] LOOP_POSITIONS = {1 / 6.0, 3 / 6.0, 5 / 6.0};
     private static final int SEEDS = 200;
+
+    /** If the model is exact, a drill is still the smallest or the largest among the simulations with this probability. */
+    private static final double OUTLIER_SHARE = 2.0 / (SEEDS + 1);
     /** The seconds of service that a drill sees before its fault, and after it. */
     private static final int HEALTHY_SECONDS = 5;
 
@@ -104,16 +108,25 @@ class PatroniTest {
         PatroniCluster.requirePrograms();
         ExecutorService threads = Executors.newCachedThreadPool();
         SoftAssertions softly = new SoftAssertions();
+        List<Boolean> inRange = new ArrayList<>();
         try {
             for (Future<List<Drilled>> cluster : threads.invokeAll(clusters)) {
                 for (Drilled each : cluster.get()) {
-                    compare(each, softly);
+                    inRange.addAll(compare(each, softly));
                 }
             }
         } finally {
             threads.shutdown();
         }
+        limitOutliers("all figures", inRange, softly);
         softly.assertAll();
+    }
+
+    /** One outlier among the three drills of a fault passes, and two fail. Outliers of several faults fail together. */
+    private static void limitOutliers(String name, List<Boolean> inRange, SoftAssertions softly) {
+        int outliers = Collections.frequency(inRange, false);
+        softly.check(() ->
+                Rate.atMost(OUTLIER_SHARE, "drills outside the simulated range, " + name, outliers, inRange.size()));
     }
 
     /** The drills of one fault. {@code restarts} holds the seconds that each restart of a crashed database took. */
@@ -150,14 +163,16 @@ class PatroniTest {
         return List.of(new Drilled(SHORT, Replication.ASYNC, RealFault.TWO_CRASHES, results, restarts));
     }
 
-    private static void compare(Drilled drilled, SoftAssertions softly) throws Exception {
+    /** Returns for each compared figure of each drill whether it lies in the simulated range. */
+    private static List<Boolean> compare(Drilled drilled, SoftAssertions softly) throws Exception {
         List<RunResult> simulated = simulate(drilled);
-        if (drilled.fault == RealFault.TWO_CRASHES) {
-            compare(drilled, simulated, "second downtime", PatroniTest::lastDowntime, softly);
-            compare(drilled, simulated, "lost commits", PatroniTest::lostCommits, softly);
-        } else {
-            compare(drilled, simulated, "downtime", PatroniTest::longestDowntime, softly);
+        if (drilled.fault != RealFault.TWO_CRASHES) {
+            return compare(drilled, simulated, "downtime", PatroniTest::longestDowntime, softly);
         }
+        List<Boolean> inRange = new ArrayList<>();
+        inRange.addAll(compare(drilled, simulated, "second downtime", PatroniTest::lastDowntime, softly));
+        inRange.addAll(compare(drilled, simulated, "lost commits", PatroniTest::lostCommits, softly));
+        return inRange;
     }
 
     private static double longestDowntime(RunResult result) {
@@ -172,7 +187,7 @@ class PatroniTest {
         return result.faults().stream().mapToDouble(each -> each.rpo().lost()).sum();
     }
 
-    private static void compare(
+    private static List<Boolean> compare(
             Drilled drilled,
             List<RunResult> simulations,
             String name,
@@ -197,14 +212,17 @@ class PatroniTest {
                 simulated[SEEDS - 1]);
         System.out.println(row);
         if (!drilled.results.stream().allMatch(Drills::isComparable)) {
-            return;
+            return List.of();
         }
-        for (double each : measured) {
-            softly.assertThat(each).as("%s", row).isBetween(simulated[0], simulated[SEEDS - 1]);
-        }
+        List<Boolean> inRange = Arrays.stream(measured)
+                .mapToObj(each -> each >= simulated[0] && each <= simulated[SEEDS - 1])
+                .toList();
+        limitOutliers(row, inRange, softly);
+        softly.assertThat(measured[2]).as("the largest figure in %s", row).isFinite();
         softly.assertThat(Math.abs(median - measured[1]))
                 .as("error of the median in %s", row)
                 .isLessThanOrEqualTo(Math.max(3, measured[1] / 4));
+        return inRange;
     }
 
     private static List<RunResult> simulate(Drilled drilled) throws Exception {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.RunResult;
 import dsqlsim.testing.ExternalTool;
-import dsqlsim.testing.FullOnly;
 import java.io.File;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PgBouncerTest {
     /** With two server connections the clients share them. With 50, only the drill limits its sessions. */
     @ParameterizedTest
-    @FullOnly
+    @Tag("long")
     @ValueSource(ints = {2, 50})
     void noStatementFailsAndALockQueueStaysWithinThePlan(int serverConnections) throws Exception {
         File program = ExternalTool.find("pgbouncer").orElse(new File("/usr/sbin/pgbouncer"));

@@ -18,8 +18,6 @@ import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -135,7 +133,7 @@ class PostgresDrillTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aCommandThatEndsAfterTheLoadVerifiesNothing() throws Exception {
         RunResult result =
                 Drills.drill(Drills.scenario(SHOP), List.of(Sandbox.url(port)), new FaultCommand(SECOND, "sleep 2"));
@@ -214,36 +212,42 @@ class PostgresDrillTest {
                 .doesNotContain("Simulated time", "remaining components", "id=\"places\"", "0 messages");
     }
 
+    private static Scenario hotRow(String work, String... more) throws Exception {
+        List<String> overrides = new ArrayList<>(List.of(
+                "duration=45s",
+                "engine.isolation=repeatable-read",
+                "workload.app.arrivals=10/s",
+                "workload.app.transactions=[{name: bump, writes: 1, work: " + work + "}]",
+                "workload.app.connections.pool=40",
+                "workload.app.keys.space=1"));
+        overrides.addAll(List.of(more));
+        return Drills.scenario(SHOP, overrides.toArray(String[]::new));
+    }
+
+    @Test
+    void aHotRowCausesAborts() throws Exception {
+        RunResult drilled =
+                Drills.drillUntil(" *\\d+ s +\\d+ +\\d+ +[1-9].*", hotRow("200ms"), List.of(Sandbox.url(port)));
+        assertThat(drilled.workloads().get(0).abortRate()).isGreaterThan(0.05);
+    }
+
     /**
      * The row is also held while the commit is flushed, which takes far longer on a shared disk than the model's default. The simulation
      * therefore gets the measured commit latency.
      */
     @Test
-    @Tag("campaign")
+    @Tag("long")
     void aHotRowAbortsAsOftenAsInTheSimulation() throws Exception {
-        for (String work : Campaign.isFull() ? List.of("20ms", "200ms") : List.of("200ms")) {
-            List<String> overrides = new ArrayList<>(List.of(
-                    "duration=45s",
-                    "engine.isolation=repeatable-read",
-                    "workload.app.arrivals=10/s",
-                    "workload.app.transactions=[{name: bump, writes: 1, work: " + work + "}]",
-                    "workload.app.connections.pool=40",
-                    "workload.app.keys.space=1"));
-            Scenario scenario = Drills.scenario(SHOP, overrides.toArray(String[]::new));
-            List<String> urls = List.of(Sandbox.url(port));
-            RunResult drilled = Campaign.isFull()
-                    ? Drills.drill(scenario, urls)
-                    : Drills.drillUntil(" *\\d+ s +\\d+ +\\d+ +[1-9].*", scenario, urls);
+        for (String work : List.of("20ms", "200ms")) {
+            RunResult drilled = Drills.drill(hotRow(work), List.of(Sandbox.url(port)));
             double measured = drilled.workloads().get(0).abortRate();
             assertThat(measured).isGreaterThan(0.05);
-            if (Campaign.isFull() && Drills.isComparable(drilled)) {
+            if (Drills.isComparable(drilled)) {
                 double commitSeconds =
                         drilled.workloads().get(0).latency().get("commit").mean();
-                overrides.add("self-managed.persist=" + Math.round(commitSeconds * 1e6) + "us");
-                double simulated = Drills.simulate(Drills.scenario(SHOP, overrides.toArray(String[]::new)), 1)
-                        .workloads()
-                        .get(0)
-                        .abortRate();
+                Scenario scenario = hotRow(work, "self-managed.persist=" + Math.round(commitSeconds * 1e6) + "us");
+                double simulated =
+                        Drills.simulate(scenario, 1).workloads().get(0).abortRate();
                 System.out.printf(
                         Locale.ROOT,
                         "| %s | commit %.1f ms | %.1f %% | %.1f %% |%n",
@@ -309,7 +313,7 @@ class PostgresDrillTest {
 
     /** The process is stopped for a second, as an overloaded machine would stop it, and then ended by a signal. */
     @Test
-    @FullOnly
+    @Tag("long")
     void aSignalEndsTheDrillWithAFullReportThatAdmitsAStall() throws Exception {
         Path file = Files.writeString(sandbox.folder.resolve("shop.yaml"), SHOP);
         Path out = sandbox.folder.resolve("out");

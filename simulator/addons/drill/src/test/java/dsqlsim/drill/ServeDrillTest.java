@@ -6,9 +6,7 @@ import dsqlsim.cli.Driller.FaultCommand;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
-import dsqlsim.testing.Campaign;
 import dsqlsim.testing.ExternalTool;
-import dsqlsim.testing.FullOnly;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,7 +44,7 @@ class ServeDrillTest {
     private static final Pattern RECOVERED = Pattern.compile("00.*[+]{3}");
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aRegionLossHasTheDowntimeThatTheServerReports(@TempDir Path folder) throws Exception {
         ExternalTool.PSQL.require(ExternalTool.find("psql").isPresent());
         Path log = folder.resolve("serve.log");
@@ -111,7 +109,7 @@ class ServeDrillTest {
                 doubt);
         // A drill that admits a doubt claims no figure. The time by which a starved server slips is real for its
         // clients.
-        if (Drills.isComparable(result) && (doubt == null || Campaign.isLarge())) {
+        if (Drills.isComparable(result) && doubt == null) {
             assertThat(Drills.writeRto(fault)).isGreaterThan(1).isBetween(served - 0.5, served + slipped + 0.5);
         }
     }

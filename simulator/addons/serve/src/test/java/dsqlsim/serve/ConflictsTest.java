@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.serve.VirtualCluster.VirtualClient;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -126,17 +128,19 @@ class ConflictsTest {
     }
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.SAFETY)
     void interleavedTransfersConserveMoneyAndRepeatExactly() {
         List<String> first = new ArrayList<>();
         List<String> second = new ArrayList<>();
         assertThat(transfer(first)).isEmpty();
         transfer(second);
-        assertThat(first).contains("40001 OC000").endsWith("800|t").isEqualTo(second);
+        assertThat(first).endsWith("800|t").isEqualTo(second);
+        if (!Campaign.isSearch()) {
+            assertThat(first).contains("40001 OC000");
+        }
     }
 
     @Test
-    @Tag("campaign")
     void anAdjudicatorWithoutConflictChecksIsNoticed() {
         assertThat(transfer(new ArrayList<>(), "faults.planted-bug=no-conflict-check"))
                 .anyMatch(defect -> defect.contains("lost update"));
@@ -149,8 +153,8 @@ class ConflictsTest {
             // The planted bug skips every eighth row, so the accounts take eight consecutive numbers.
             clients.get(0).run("update account set balance = 100");
             Random random = new Random(1L + Campaign.firstSeed());
-            for (int round = 0; round < Campaign.size(10, 25); round++) {
-                Campaign.running("seed 1, round " + round);
+            for (int round = 0; round < (Campaign.isSearch() ? 25 : 10); round++) {
+                Campaign.running("round " + round);
                 for (VirtualClient client : clients) {
                     client.post(PgMessage.of(
                             'Q',

@@ -9,6 +9,9 @@ import dsqlsim.serve.postgres.PostgresConnection;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.sql.SqlRules;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.Rate;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +22,10 @@ import org.junit.jupiter.api.Test;
 /**
  * Compares a writer and a reader with plain PostgreSQL at REPEATABLE READ, on random schemas. Only in the served cluster, each
  * statement is first run and rolled back, and another client writes in between without committing. Neither may change a result.
- * The property dsqlsim.steps sets the length of a run.
  */
-@Tag("campaign")
+@Tag("slow")
 class DifferentialTest {
-    private static final int STATEMENTS_PER_SCHEMA = Campaign.size(50, 200, 500);
+    private static final int STATEMENTS = 150;
     private static final List<String> SETTINGS = List.of(
             "set datestyle = 'SQL, DMY'",
             "set timezone = 'Asia/Kolkata'",
@@ -33,6 +35,7 @@ class DifferentialTest {
             "reset all");
 
     private final long seed = 1L + Campaign.firstSeed();
+    private final int statementsPerSchema = Campaign.isSearch() ? 200 : 50;
     private final Random random = new Random(seed);
     private final List<String> history = new ArrayList<>();
     private int compared;
@@ -55,6 +58,7 @@ class DifferentialTest {
         /** Runs a statement in both sessions, and returns false if it failed. */
         boolean compare(String sql) {
             history.add(name + ": " + sql);
+            Campaign.input("statements.txt", String.join("\n", history));
             PgMessage query = PgMessage.of('Q', sql);
             List<PgMessage> replies = served.exchange(query);
             List<String> expected = outcome(plain.exchange(List.of(query)));
@@ -107,22 +111,17 @@ class DifferentialTest {
     }
 
     @Test
+    @Searched(SearchArea.SAFETY)
     void resultsEqualThoseOfPlainPostgres() {
-        PostgresAddress admin = SharedPostgres.address();
-        try (SqlBackend setup = new PostgresConnection(admin, Map.of(), pid -> {})) {
-            setup.script("create database differential");
-        }
-        PostgresAddress plain =
-                new PostgresAddress(admin.host(), admin.port(), "differential", admin.user(), admin.password());
-        int statements = Integer.getInteger("dsqlsim.steps", Campaign.size(150, 3_000, 100_000));
+        PostgresAddress plain = SharedPostgres.newDatabase("differential");
         try (VirtualCluster cluster = new VirtualCluster("", SqlRules.bundled().without(List.of("all")))) {
-            while (compared < statements) {
+            while (compared < STATEMENTS) {
                 Campaign.running("seed " + seed + ", from statement " + compared);
                 compareOneSchema(cluster, plain);
                 assertThat(cluster.cluster.recording().defects()).isEmpty();
             }
         }
-        assertThat(changedRows).isGreaterThan(statements / 10);
+        Rate.atLeast(0.1, "compared statements that change rows", changedRows, compared);
     }
 
     private void compareOneSchema(VirtualCluster cluster, PostgresAddress plain) {
@@ -137,7 +136,7 @@ class DifferentialTest {
         VirtualClient rival = cluster.connect(0);
         try (SessionPair writer = new SessionPair("writer", cluster, plain);
                 SessionPair reader = new SessionPair("reader", cluster, plain)) {
-            for (int i = 0; i < STATEMENTS_PER_SCHEMA; i++) {
+            for (int i = 0; i < statementsPerSchema; i++) {
                 disturb(rival, schema, i);
                 SessionPair next = random.nextInt(4) == 0 ? reader : writer;
                 if (random.nextInt(6) == 0) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.serve.VirtualCluster.VirtualClient;
 import dsqlsim.serve.sql.SqlRules;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullCheck;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the scripts on row moves, locks, DDL, keys and transaction state. All share one cluster, in which DSQL's rules are off. */
-@Tag("slow")
-@Tag("campaign")
+@Tag("sampled")
 class EngineScriptsTest {
     private static VirtualCluster served;
 
@@ -30,13 +29,13 @@ class EngineScriptsTest {
         served.close();
     }
 
-    /** A normal build runs every second script of each file. */
+    /** The gate runs every second script of each file. */
     static List<SessionScript> scripts() throws IOException {
         List<SessionScript> scripts = new ArrayList<>();
         for (String name : List.of("moves", "locks", "ddl", "keys", "state", "triggers")) {
             List<SessionScript> all = SessionScript.readResource(name + ".txt");
             for (int i = 0; i < all.size(); i++) {
-                if (Campaign.includes(i % 2 == 0)) {
+                if (FullCheck.includes(i % 2 == 0)) {
                     scripts.add(all.get(i));
                 }
             }

@@ -9,7 +9,7 @@ import dsqlsim.serve.postgres.DatabaseTemplate;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.protocol.StartupCodes;
 import dsqlsim.serve.summary.ServeReport;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullCheck;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,21 +58,14 @@ class FixtureCasesTest {
         return shared;
     }
 
-    /** A full build runs variants of what ConflictsTest, ConformanceTest and SnapshotTest check. */
+    /** {@code .ci/full} runs variants of what ConflictsTest, ConformanceTest and SnapshotTest check. */
     static List<SessionScript> scripts() throws IOException {
-        List<SessionScript> scripts = new ArrayList<>();
-        if (Campaign.includes(true)) {
-            scripts.addAll(SessionScript.readResource("fixtures.txt"));
-        }
-        if (Campaign.includes(false)) {
-            scripts.addAll(SessionScript.readResource("fixture-variants.txt"));
-        }
-        return scripts;
+        return SessionScript.readResource(FullCheck.isRunning() ? "fixture-variants.txt" : "fixtures.txt");
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("scripts")
-    @Tag("campaign")
+    @Tag("sampled")
     void holds(SessionScript script) throws IOException {
         boolean lasting = script.lines().stream().anyMatch(LASTING.asPredicate());
         try (VirtualCluster own = lasting ? new VirtualCluster(template.copy(), true) : null) {

@@ -16,6 +16,9 @@ import dsqlsim.serve.postgres.PostgresConnection;
 import dsqlsim.serve.protocol.SqlError;
 import dsqlsim.testing.Campaign;
 import dsqlsim.testing.ExternalTool;
+import dsqlsim.testing.Rate;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.yaml.Document;
 import dsqlsim.yaml.YamlMap;
 import java.io.IOException;
@@ -34,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Compares the importer with PostgreSQL's catalog and with pgbench's arithmetic. It is in this module for the embedded server. */
 @Tag("slow")
 class ImporterAgainstPostgresTest {
+    private static final int STATEMENTS = 150;
     private static final List<String> TABLES = List.of(
             "t",
             "t",
@@ -131,22 +135,17 @@ class ImporterAgainstPostgresTest {
             """.lines().toList();
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.SAFETY)
     void generatedDdlGivesPostgresCatalog() {
-        PostgresAddress admin = SharedPostgres.address();
-        try (SqlBackend setup = new PostgresConnection(admin, Map.of(), pid -> {})) {
-            setup.script("create database imported");
-        }
-        PostgresAddress address =
-                new PostgresAddress(admin.host(), admin.port(), "imported", admin.user(), admin.password());
-        int sequences = Campaign.size(25, 100, 300);
+        PostgresAddress address = SharedPostgres.newDatabase("imported");
+        int sequences = 25;
         int applied = 0;
         try (SqlBackend postgres = new PostgresConnection(address, Map.of(), pid -> {})) {
             postgres.script(NAMES);
             for (int seed : Campaign.seeds(sequences)) {
                 postgres.script("reset search_path; drop schema if exists s, public cascade; create schema public");
                 List<String> accepted = acceptedDdl(postgres, new Random(seed * 7919L));
-                String ddl = String.join(";\n", accepted);
+                String ddl = Campaign.input("schema.sql", String.join(";\n", accepted));
                 List<String> expected =
                         postgres.query(CATALOG).stream().map(row -> row.get(0)).toList();
                 assertThat(ImportedCatalog.describe(ddl))
@@ -155,13 +154,13 @@ class ImporterAgainstPostgresTest {
                 applied += accepted.size();
             }
         }
-        assertThat(applied).isGreaterThan(30 * sequences);
+        Rate.atLeast(0.2, "generated DDL that PostgreSQL accepts", applied, (long) STATEMENTS * sequences);
     }
 
     /** Runs random statements, and returns those that PostgreSQL accepts. */
     private static List<String> acceptedDdl(SqlBackend postgres, Random random) {
         List<String> accepted = new ArrayList<>();
-        for (int i = 0; i < 150; i++) {
+        for (int i = 0; i < STATEMENTS; i++) {
             String form = DDL.get(random.nextInt(i < 8 ? 7 : DDL.size()));
             List<List<String>> objects = form.contains("$X") ? postgres.query(OBJECTS) : List.of();
             List<String> object = objects.isEmpty() ? List.of("n0", "t") : pick(objects, random);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ObjectArrays;
 import dsqlsim.serve.postgres.RunDirectory;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullCheck;
 import dsqlsim.vocabulary.Warning;
 import dsqlsim.vocabulary.WarningKind;
 import java.io.PrintWriter;
@@ -50,18 +50,18 @@ class KeptClustersTest {
         }
     }
 
-    /** The names differ only in case, or need escaping. In a full build, a second start finds an outage, a job and a transaction. */
+    /** The names differ only in case, or need escaping. In {@code .ci/full}, a second start finds an outage, a job and a transaction. */
     @Test
-    @Tag("campaign")
+    @Tag("sampled")
     void aSnapshotBecomesTheInitialStateUnderTheStrictRules() throws Exception {
         Path ready = folder.resolve("ready.json");
         String[] flags = {
             "--fast", "--isolate", "--strict", "--set", "catalog.job-time=10m", "--ready-file", ready.toString()
         };
-        if (Campaign.isFull()) {
+        if (FullCheck.isRunning()) {
             flags = ObjectArrays.concat(flags, "--data=" + folder.resolve("data"));
         }
-        try (ServeProcess server = new ServeProcess(Campaign.isFull(), folder, flags);
+        try (ServeProcess server = new ServeProcess(FullCheck.isRunning(), folder, flags);
                 Connection early = logIn(server, ready, "W");
                 Connection migration = logIn(server, ready, "postgres")) {
             assertThatThrownBy(() -> connect(server, "postgres")).hasMessageContaining("SSL is mandatory");
@@ -87,10 +87,10 @@ class KeptClustersTest {
                 assertThat(server.stop()).as(server::output).isZero();
             }
         }
-        if (!Campaign.isFull()) {
+        if (!FullCheck.isRunning()) {
             return;
         }
-        try (ServeProcess server = new ServeProcess(Campaign.isFull(), folder, flags);
+        try (ServeProcess server = new ServeProcess(FullCheck.isRunning(), folder, flags);
                 Connection kept = logIn(server, ready, "w");
                 Connection created = logIn(server, ready, "a%2Fb+%C3%A9")) {
             assertThat(sql(kept, ITEMS)).isEqualTo("1");
@@ -134,7 +134,7 @@ class KeptClustersTest {
     }
 
     @Test
-    @Tag("campaign")
+    @Tag("sampled")
     void clustersAreSeparateAndOutliveAStopAndAKill() throws Exception {
         Path schema = Files.writeString(
                 folder.resolve("schema.sql"),
@@ -154,7 +154,7 @@ class KeptClustersTest {
             "--json",
             report.toString()
         };
-        try (ServeProcess server = new ServeProcess(Campaign.isFull(), folder, flags);
+        try (ServeProcess server = new ServeProcess(FullCheck.isRunning(), folder, flags);
                 Connection one = connect(server, "one");
                 Connection two = connect(server, "two")) {
             assertThatThrownBy(() -> connect(server, "three")).hasMessageContaining("the limit is 2");
@@ -198,7 +198,7 @@ class KeptClustersTest {
             kill(server);
         }
 
-        try (ServeProcess server = new ServeProcess(Campaign.isFull(), folder, flags);
+        try (ServeProcess server = new ServeProcess(FullCheck.isRunning(), folder, flags);
                 Connection one = connect(server, "one");
                 Connection two = connect(server, "two")) {
             assertStartedWithoutWarning(server);

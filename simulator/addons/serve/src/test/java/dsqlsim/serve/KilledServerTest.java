@@ -1,9 +1,10 @@
 package dsqlsim.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,16 +26,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills {@code serve --data} under load. Each later start must have exactly the commits that clients were or may have been told of. */
 @Tag("slow")
-@Tag("campaign")
 class KilledServerTest {
     private static final int CLIENTS = 8;
     private static final int ACCOUNTS = 40;
@@ -67,17 +64,29 @@ class KilledServerTest {
     private Process server;
     private int interruptedArchives;
 
-    @TestFactory
-    Stream<DynamicTest> acknowledgedCommitsOutliveKills() throws IOException {
+    @Test
+    void acknowledgedCommitsOutliveAKillUnderLoad() throws Exception {
+        killRepeatedly(0, 1);
+    }
+
+    @Test
+    @Tag("long")
+    @Searched(SearchArea.SAFETY)
+    void acknowledgedCommitsOutliveKills() throws Exception {
+        killRepeatedly(Campaign.firstSeed(), 3);
+    }
+
+    /** Kills the server at consecutive moments of a cycle, in which one of any three moments has load. */
+    private void killRepeatedly(int first, int kills) throws Exception {
         Files.writeString(folder.resolve("schema.sql"), SCHEMA);
         List<KillMoment> cycle = new ArrayList<>(List.of(KillMoment.values()));
         cycle.addAll(List.of(KillMoment.LOAD, KillMoment.RECOVERY, KillMoment.RECOVERY, KillMoment.LOAD));
-        int first = Campaign.isFull() ? cycle.indexOf(KillMoment.START) : 0;
-        Stream<DynamicTest> kills = IntStream.range(0, Campaign.size(3, 50)).mapToObj(number -> {
-            KillMoment moment = cycle.get((first + number) % cycle.size());
-            return dynamicTest("kill " + (number + 1) + ": " + moment, () -> startAndKill(moment, number));
-        });
-        return Stream.concat(kills, Stream.of(dynamicTest("last start", this::checkLastStart)));
+        for (int number = first; number < first + kills; number++) {
+            KillMoment moment = cycle.get(number % cycle.size());
+            Campaign.running("kill " + number + ": " + moment);
+            startAndKill(moment, number);
+        }
+        checkLastStart();
     }
 
     private String[] flags(boolean fast) {

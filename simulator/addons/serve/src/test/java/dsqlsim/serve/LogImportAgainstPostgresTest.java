@@ -14,8 +14,7 @@ import dsqlsim.serve.postgres.PostgresAddress;
 import dsqlsim.serve.postgres.PostgresConnection;
 import dsqlsim.serve.postgres.RunDirectory;
 import dsqlsim.serve.protocol.SqlError;
-import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
+import dsqlsim.testing.OneSeed;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,13 +37,10 @@ import org.junit.jupiter.api.Test;
  * Client time dominates each transaction, and the import measures it, so a busy machine changes both sides alike. A frozen machine
  * does not: it stops all clients at once, which no client time describes. Such a run is repeated before its results are looked at.
  */
-@Tag("slow")
-@Tag("campaign")
+@Tag("long")
 class LogImportAgainstPostgresTest {
     private static final int CLIENTS = 60;
-    private static final int ATTEMPTS = Campaign.size(1_500, 6_000);
-    /** The sampling error doubles with a quarter of the attempts. */
-    private static final int TOLERANCE_FACTOR = Campaign.size(2, 1);
+    private static final int ATTEMPTS = 6_000;
 
     private static final int RUNS_MAX = 10;
     /** An attempt takes about 0.2 s. A longer one than this has met a freeze. */
@@ -77,14 +73,13 @@ class LogImportAgainstPostgresTest {
     private volatile boolean froze;
 
     @Test
-    @FullOnly
     void theImportedLogPredictsTheAbortRateOfEachType() throws Exception {
         LogImport log = new LogImport(List.of(new SqlFile("schema.sql", SCHEMA, 1)), null);
         for (int run = 1; !runOnPostgres(log); run++) {
             assertThat(run).as("runs in which the machine froze").isLessThan(RUNS_MAX);
         }
         String scenario = log.scenario("imported", null, true);
-        List<TransactionAborts> simulated = Dsqlsim.yaml(scenario)
+        List<TransactionAborts> simulated = Dsqlsim.yaml(OneSeed.scenario(scenario))
                 .set("topology.architecture", "self-managed")
                 .run()
                 .result()
@@ -101,7 +96,7 @@ class LogImportAgainstPostgresTest {
             double real = abortRate(each.name());
             assertThat(each.abortRate())
                     .as("%s in%n%s", each.name(), scenario)
-                    .isCloseTo(real, within(TOLERANCE_FACTOR * Math.max(0.03, real / 5)));
+                    .isCloseTo(real, within(Math.max(0.03, real / 5)));
         }
         assertThat(abortRate("update-account")).isGreaterThan(0.2);
         assertThat(abortRate("update-product-sale")).isGreaterThan(0.2);
@@ -150,7 +145,7 @@ class LogImportAgainstPostgresTest {
             for (int i = 0; i < CLIENTS; i++) {
                 SqlBackend connection = new PostgresConnection(address, SETTINGS, pid -> {});
                 connections.add(connection);
-                Random random = new Random(7919L * i + Campaign.firstSeed());
+                Random random = new Random(7919L * i);
                 clients.add(() -> {
                     connected.await();
                     runClient(connection, random, left);

@@ -16,7 +16,9 @@ import dsqlsim.serve.postgres.PostgresConnection;
 import dsqlsim.serve.postgres.RunDirectory;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
+import dsqlsim.testing.OneSeed;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,18 +37,15 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 /**
  * Runs generated applications on PostgreSQL at read committed, imports the log, and compares its predictions with the aborts on
  * {@code serve}. That runs in virtual time, with the arrivals and client times that the clients measured on PostgreSQL. A busy machine
  * therefore changes both runs alike.
  */
-@Tag("slow")
-@Tag("campaign")
+@Tag("manual")
 class LogImportAgainstServeTest {
     private static final int SECONDS = 60;
     private static final int CONNECTIONS = 60;
@@ -95,22 +94,16 @@ class LogImportAgainstServeTest {
         return requests;
     }
 
-    /** Each application runs for a minute of real time. */
-    static IntStream seeds() {
-        return IntStream.rangeClosed(1, Campaign.size(1, 1, 2));
-    }
-
-    @ParameterizedTest
-    @MethodSource("seeds")
-    @FullOnly
-    void theLogOfPostgresPredictsTheAbortsOnServe(int seed) throws Exception {
-        Campaign.running("seed " + seed);
-        List<AppRequest> requests = application(new Random(7919L * seed + Campaign.firstSeed()));
+    /** The application runs for a minute of real time, so only the search runs this test. */
+    @Test
+    @Searched(SearchArea.SAFETY)
+    void theLogOfPostgresPredictsTheAbortsOnServe() throws Exception {
+        List<AppRequest> requests = application(new Random(7919L + Campaign.firstSeed()));
         LogImport log = runOnPostgres(requests);
         runOnServe(requests);
 
         String scenario = log.scenario("imported", null, true);
-        Map<String, Double> simulated = Dsqlsim.yaml(scenario)
+        Map<String, Double> simulated = Dsqlsim.yaml(Campaign.input("scenario.yaml", OneSeed.scenario(scenario)))
                 .set("topology.architecture", "dsql-single-region")
                 .run()
                 .result()

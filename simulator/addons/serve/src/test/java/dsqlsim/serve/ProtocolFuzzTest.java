@@ -10,17 +10,21 @@ import dsqlsim.serve.protocol.StartupCodes;
 import dsqlsim.serve.sql.SqlRules;
 import dsqlsim.serve.sql.SqlStatement;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.Rate;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Feeds mutated conversations to sessions. {@code -Ddsqlsim.fuzz=N} sets their number. */
-@Tag("campaign")
+/** Feeds mutated conversations to sessions. */
+@Tag("slow")
 class ProtocolFuzzTest {
-    private static final int ROUNDS = Integer.getInteger("dsqlsim.fuzz", Campaign.size(100, 400));
+    private static final int ROUNDS = 100;
 
     private static final List<PgMessage> MESSAGES = List.of(
             PgMessage.of('Q', "begin; insert into t values (1, 'a') on conflict (id) do update set s = 'b'"),
@@ -52,6 +56,7 @@ class ProtocolFuzzTest {
             SYNC);
 
     @Test
+    @Searched(SearchArea.SAFETY)
     void malformedInputEndsAtMostItsOwnConnection() {
         try (VirtualCluster served = new VirtualCluster(
                 "create table t (id int primary key, s text); create table kept (id int primary key)")) {
@@ -60,9 +65,10 @@ class ProtocolFuzzTest {
             Random random = new Random(35L + Campaign.firstSeed());
             int disconnected = 0;
             for (int round = 0; round < ROUNDS; round++) {
-                Campaign.running("seed 35, round " + round);
+                Campaign.running("round " + round);
                 VirtualClient client = served.new VirtualClient(0);
                 byte[] bytes = conversation(random);
+                Campaign.input("conversation.hex", HexFormat.of().formatHex(bytes));
                 for (int from = 0, to; from < bytes.length; from = to) {
                     to = Math.min(bytes.length, from + 1 + random.nextInt(200));
                     client.session.receive(Arrays.copyOfRange(bytes, from, to));
@@ -75,7 +81,8 @@ class ProtocolFuzzTest {
                 }
             }
             assertThat(served.cluster.recording().defects()).isEmpty();
-            assertThat(disconnected).isBetween(ROUNDS / 10, ROUNDS * 9 / 10);
+            Rate.atLeast(0.1, "mutated conversations that are disconnected", disconnected, ROUNDS);
+            Rate.atLeast(0.1, "mutated conversations that stay connected", ROUNDS - disconnected, ROUNDS);
             assertThat(bystander.sql("commit; select count(*) from kept")).isEqualTo("1");
         }
     }
@@ -95,6 +102,7 @@ class ProtocolFuzzTest {
     }
 
     @Test
+    @Searched(SearchArea.SAFETY)
     void anyTextCanBeSplitAndClassified() {
         List<String> pieces = List.of(
                 "'",
@@ -124,10 +132,10 @@ class ProtocolFuzzTest {
         SqlRules rules = SqlRules.bundled();
         Random random = new Random(35L + Campaign.firstSeed());
         for (int round = 0; round < 50 * ROUNDS; round++) {
-            Campaign.running("seed 35, round " + round);
+            Campaign.running("round " + round);
             StringBuilder text = new StringBuilder();
             random.ints(random.nextInt(12), 0, pieces.size()).forEach(index -> text.append(pieces.get(index)));
-            for (SqlStatement statement : SqlStatement.split(text.toString())) {
+            for (SqlStatement statement : SqlStatement.split(Campaign.input("text.sql", text.toString()))) {
                 rules.brokenBy(statement);
                 assertThat(statement.executable()).isNotNull();
                 assertThat(text).contains(statement.text());

@@ -9,6 +9,8 @@ import dsqlsim.serve.postgres.PostgresConnection;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.sql.SqlRules;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +19,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs random transactions that mix savepoints, routines, deferred keys and DDL. The property dsqlsim.steps sets their length. */
-@Tag("campaign")
+/** Runs random transactions that mix savepoints, routines, deferred keys and DDL. */
+@Tag("slow")
 class RandomTransactionsTest {
-    private static final int STEPS = Integer.getInteger("dsqlsim.steps", Campaign.size(100, 200));
     private static final Pattern NUMBER = Pattern.compile("#");
     private static final String SCHEMA = """
             create table parent (id int primary key, code int unique, n int default 0);
@@ -68,6 +69,10 @@ class RandomTransactionsTest {
             "drop table if exists log",
             "insert into log select count(*) from parent; select count(*), sum(n) from log");
 
+    private static int steps() {
+        return Campaign.isSearch() ? 200 : 100;
+    }
+
     private static String draw(Random random, List<String> rare) {
         List<String> from = random.nextInt(8) == 0 ? rare : STATEMENTS;
         return NUMBER.matcher(from.get(random.nextInt(from.size()))).replaceAll(match -> "" + random.nextInt(5));
@@ -79,17 +84,14 @@ class RandomTransactionsTest {
 
     /** DDL makes deferred keys immediate, so the two are compared separately. */
     @Test
+    @Searched(SearchArea.SAFETY)
     void oneSessionGetsTheResultsOfPlainPostgres() {
         compare("with_deferred_keys", SCHEMA, DEFERRED);
         compare("with_ddl", SCHEMA.replace("deferrable initially deferred", ""), DDL);
     }
 
     private static void compare(String name, String schema, List<String> rare) {
-        PostgresAddress admin = SharedPostgres.address();
-        try (SqlBackend setup = new PostgresConnection(admin, Map.of(), pid -> {})) {
-            setup.script("create database " + name);
-        }
-        PostgresAddress address = new PostgresAddress(admin.host(), admin.port(), name, admin.user(), admin.password());
+        PostgresAddress address = SharedPostgres.newDatabase(name);
         try (SqlBackend plain = new PostgresConnection(address, Map.of(), pid -> {});
                 VirtualCluster served = cluster(schema)) {
             plain.script(schema);
@@ -97,10 +99,11 @@ class RandomTransactionsTest {
             VirtualClient disturber = served.connect(1);
             Random random = new Random(1L + Campaign.firstSeed());
             List<String> history = new ArrayList<>();
-            for (int step = 0; step < STEPS; step++) {
-                Campaign.running("seed 1, " + name + ", step " + step);
+            for (int step = 0; step < steps(); step++) {
+                Campaign.running(name + ", step " + step);
                 String sql = draw(random, rare);
                 history.add(sql);
+                Campaign.input("statements.sql", String.join(";\n", history));
                 assertThat(client.sql(sql))
                         .as(() -> String.join("\n", history.subList(Math.max(0, history.size() - 20), history.size())))
                         .isEqualTo(VirtualCluster.summary(plain.exchange(List.of(PgMessage.of('Q', sql)))));
@@ -114,6 +117,7 @@ class RandomTransactionsTest {
     }
 
     @Test
+    @Searched(SearchArea.SAFETY)
     void concurrentSessionsNeverLeaveAnOrphan() {
         List<String> rare = new ArrayList<>(DEFERRED);
         rare.addAll(DEFERRED);
@@ -123,8 +127,8 @@ class RandomTransactionsTest {
             VirtualClient auditor = served.connect(1);
             Random random = new Random(2L + Campaign.firstSeed());
             List<String> results = new ArrayList<>();
-            for (int step = 0; step < STEPS; step++) {
-                Campaign.running("seed 2, step " + step);
+            for (int step = 0; step < steps(); step++) {
+                Campaign.running("step " + step);
                 for (VirtualClient client : clients) {
                     client.post(PgMessage.of('Q', draw(random, rare)));
                     served.pass(random.nextInt(8) * VirtualCluster.MILLI);
@@ -132,7 +136,10 @@ class RandomTransactionsTest {
                 clients.forEach(client -> results.add(VirtualCluster.summary(client.await())));
                 assertThat(auditor.sql(ORPHANS)).as("step %d", step).isIn("0", "40001 OC001");
             }
-            assertThat(results).contains("COMMIT", "23503", "40001 OC000").doesNotContain("XX000");
+            assertThat(results).doesNotContain("XX000");
+            if (!Campaign.isSearch()) {
+                assertThat(results).contains("COMMIT", "23503", "40001 OC000");
+            }
             assertThat(served.cluster.recording().defects()).isEmpty();
         }
     }

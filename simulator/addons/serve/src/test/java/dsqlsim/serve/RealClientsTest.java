@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dsqlsim.testing.ExternalTool;
-import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -261,7 +260,7 @@ class RealClientsTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void dbmateMigratesUpAndDown() throws Exception {
         Map<String, String> environment = nodePackage("dbmate");
         Path migrations = Files.createDirectory(folder.resolve("migrations"));

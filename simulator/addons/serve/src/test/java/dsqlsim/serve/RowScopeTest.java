@@ -6,6 +6,8 @@ import dsqlsim.serve.VirtualCluster.VirtualClient;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.sql.SqlRules;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,11 +79,13 @@ class RowScopeTest {
             "select parent from child where id = #");
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.SAFETY)
     void concurrentTransactionsGetTheSameRepliesAsWithFullMoves() {
         List<String> scoped = replies(SCHEMA);
         assertThat(scoped).containsExactlyElementsOf(replies(SCHEMA + FUNCTION));
-        assertThat(String.join("\n", scoped)).contains("OC000", "23505", "23503", "UPDATE 1", "DELETE 1");
+        if (!Campaign.isSearch()) {
+            assertThat(String.join("\n", scoped)).contains("OC000", "23505", "23503", "UPDATE 1", "DELETE 1");
+        }
     }
 
     private static List<String> replies(String schema) {
@@ -92,7 +96,7 @@ class RowScopeTest {
         try (VirtualCluster cluster = new VirtualCluster(schema)) {
             List<VirtualClient> clients = List.of(cluster.connect(0), cluster.connect(1), cluster.connect(0));
             clients.forEach(each -> each.run("begin"));
-            for (int step = Integer.getInteger("dsqlsim.steps", Campaign.size(400, 1000)); step > 0; step--) {
+            for (int step = Campaign.isSearch() ? 1000 : 400; step > 0; step--) {
                 VirtualClient client = clients.get(random.nextInt(clients.size()));
                 String sql = STATEMENTS.get(random.nextInt(STATEMENTS.size()));
                 while (sql.contains("#")) {

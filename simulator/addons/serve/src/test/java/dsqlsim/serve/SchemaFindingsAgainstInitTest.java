@@ -10,6 +10,8 @@ import dsqlsim.serve.postgres.ScratchDatabase;
 import dsqlsim.serve.sql.SqlRule;
 import dsqlsim.serve.sql.SqlRules;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -124,20 +126,19 @@ class SchemaFindingsAgainstInitTest {
     }
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.SAFETY)
     void bothFindTheSameRules() {
         Random random = new Random(1L + Campaign.firstSeed());
         Set<String> seen = new TreeSet<>();
         int kinds = changes(0).size();
-        int count = Integer.getInteger("dsqlsim.steps", Campaign.size(40, 600));
         try (ScratchDatabase database = ScratchDatabase.create(SharedPostgres.fastestAddress());
                 SqlBackend cleaner = database.open(Map.of())) {
-            for (int i = 0; i < count; i++) {
+            for (int i = 0; i < 2 * kinds; i++) {
                 String schema = "create schema app; set search_path = app;\n" + DOMAINS
                         + "create table t (n int not null, j jsonb, a "
                         + any(random, TYPES) + ", b " + any(random, TYPES) + any(random, KEYS) + ");\n"
                         + changes(i / kinds % 2).get(i % kinds);
-                Campaign.running(schema);
+                Campaign.running(Campaign.input("schema.sql", schema));
                 Set<String> served = served(database, schema);
                 cleaner.script("drop schema if exists app" + repeated(10, ", s#") + " cascade");
                 Set<String> imported = imported(schema);
@@ -147,6 +148,9 @@ class SchemaFindingsAgainstInitTest {
                 assertThat(imported).as(schema).isEqualTo(served);
                 seen.addAll(served);
             }
+        }
+        if (Campaign.isSearch()) {
+            return;
         }
         // The others need a particular statement, or over 1,000 tables.
         assertThat(seen)

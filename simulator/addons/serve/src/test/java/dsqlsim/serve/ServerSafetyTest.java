@@ -11,6 +11,8 @@ import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.protocol.StartupCodes;
 import dsqlsim.serve.summary.ServeReport;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -122,16 +124,11 @@ class ServerSafetyTest {
     }
 
     @Test
-    @Tag("campaign")
+    @Tag("slow")
+    @Searched(SearchArea.SAFETY)
     void threePeersGetThreePortsAndBadClientsHoldUpOnlyThemselves() throws Exception {
-        try (ServeProcess server = new ServeProcess(
-                        Campaign.isFull(),
-                        folder,
-                        "three-peers",
-                        "--without",
-                        "ohio-down",
-                        "--postgres",
-                        SharedPostgres.url());
+        try (ServeProcess server = ServeProcess.light(
+                        folder, "three-peers", "--without", "ohio-down", "--postgres", SharedPostgres.url());
                 Socket stalled = new Socket(InetAddress.getLoopbackAddress(), server.port(0))) {
             assertThat(List.of(server.port(1), server.port(2))).containsExactly(server.port(0) + 1, server.port(0) + 2);
             send(stalled, "select repeat('x', 1000000) from generate_series(1, 20)");

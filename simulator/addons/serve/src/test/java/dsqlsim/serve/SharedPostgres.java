@@ -1,12 +1,15 @@
 package dsqlsim.serve;
 
+import dsqlsim.serve.engine.SqlBackend;
 import dsqlsim.serve.postgres.DatabaseTemplate;
 import dsqlsim.serve.postgres.EmbeddedServer;
 import dsqlsim.serve.postgres.PostgresAddress;
+import dsqlsim.serve.postgres.PostgresConnection;
 import dsqlsim.serve.postgres.RunDirectory;
 import dsqlsim.serve.postgres.ScratchDatabase;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 
 /** One embedded server and one template for all tests of a JVM. Both are removed when the JVM ends. */
 final class SharedPostgres {
@@ -27,6 +30,16 @@ final class SharedPostgres {
             }
         }
         return server.address();
+    }
+
+    /** Returns the address of a new database on the shared server. It replaces an earlier database of that name. */
+    static PostgresAddress newDatabase(String name) {
+        PostgresAddress admin = address();
+        try (SqlBackend setup = new PostgresConnection(admin, Map.of(), _ -> {})) {
+            setup.script("drop database if exists " + name + " with (force)");
+            setup.script("create database " + name);
+        }
+        return new PostgresAddress(admin.host(), admin.port(), name, admin.user(), admin.password());
     }
 
     /** The address by which connections take the least CPU time. */

@@ -14,6 +14,8 @@ import dsqlsim.serve.postgres.ScratchDatabase;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.sql.SqlRules;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,14 +129,14 @@ class SnapshotTest {
     }
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.SAFETY)
     void afterRandomWorkAResetClusterBehavesAsAFreshOne() throws Exception {
         virtual = new VirtualCluster(template.copy(), true);
         List<VirtualClient> clients = new ArrayList<>(List.of(virtual.connect(0), virtual.connect(0)));
         List<String> expected = probe(clients);
         assertThat(expected).contains("1|n1|100 2|n2|100 3|n3|100 4|n4|100 5|n5|100 6|n6|100", "a a b", "23505");
         clients.get(0).run(RESET);
-        for (int seed : Campaign.seeds(Campaign.size(2, 16, 60))) {
+        for (int seed : Campaign.seeds(2)) {
             SplittableRandom random = new SplittableRandom(seed);
             if (seed % 8 == 5) {
                 work(clients, random, ROW_STEPS, SCHEMA_STEPS);

@@ -12,6 +12,8 @@ import dsqlsim.serve.postgres.PostgresAddress;
 import dsqlsim.serve.postgres.PostgresConnection;
 import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Observer;
 import java.util.ArrayList;
@@ -29,7 +31,7 @@ import org.junit.jupiter.api.Test;
  * Runs random schedules of open transactions, schema changes and single statements on real PostgreSQL and in the simulator. One
  * session starts in each step. Each must end in the same step on both sides.
  */
-@Tag("campaign")
+@Tag("slow")
 class TableLockAgainstPostgresTest {
     private static final int STEPS = 8;
 
@@ -45,13 +47,9 @@ class TableLockAgainstPostgresTest {
     }
 
     @Test
+    @Searched(SearchArea.SAFETY)
     void theLockQueueEqualsThatOfPostgres() throws Exception {
-        PostgresAddress admin = SharedPostgres.address();
-        try (SqlBackend setup = connect(admin)) {
-            setup.script("create database table_locks");
-        }
-        PostgresAddress address =
-                new PostgresAddress(admin.host(), admin.port(), "table_locks", admin.user(), admin.password());
+        PostgresAddress address = SharedPostgres.newDatabase("table_locks");
         ExecutorService threads = Executors.newCachedThreadPool();
         List<SqlBackend> connections = new ArrayList<>();
         Random random = new Random(1L + Campaign.firstSeed());
@@ -62,8 +60,8 @@ class TableLockAgainstPostgresTest {
             for (int i = 0; i < STEPS; i++) {
                 connections.add(connect(address));
             }
-            for (int round = 0; round < Campaign.size(20, 100, 500); round++) {
-                Campaign.running("seed 1, round " + round);
+            for (int round = 0; round < 20; round++) {
+                Campaign.running("round " + round);
                 List<Session> sessions = schedule(random);
                 Map<Integer, Integer> real = onPostgres(sessions, connections, monitor, threads);
                 assertThat(simulated(sessions)).as(sessions.toString()).isEqualTo(real);
@@ -75,7 +73,9 @@ class TableLockAgainstPostgresTest {
             connections.forEach(SqlBackend::close);
             threads.shutdownNow();
         }
-        assertThat(queued).isGreaterThan(5);
+        if (!Campaign.isSearch()) {
+            assertThat(queued).isGreaterThan(5);
+        }
     }
 
     private static SqlBackend connect(PostgresAddress address) {
@@ -178,7 +178,8 @@ class TableLockAgainstPostgresTest {
                 }
             }
         };
-        Scenario scenario = ScenarioReader.read("test.yaml", text.toString(), List.of());
+        Scenario scenario =
+                ScenarioReader.read("test.yaml", Campaign.input("scenario.yaml", text.toString()), List.of());
         Experiment.check(
                 scenario,
                 scenario.topology().design(),

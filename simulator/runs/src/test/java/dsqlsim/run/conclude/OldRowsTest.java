@@ -8,7 +8,7 @@ import dsqlsim.run.play.Options;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullCheck;
 import dsqlsim.txn.Observer;
 import dsqlsim.txn.Survivors;
 import java.util.List;
@@ -36,10 +36,12 @@ class OldRowsTest {
             """.formatted(ROWS);
 
     @Test
-    @Tag("campaign")
+    @Tag("sampled")
     void forgettingThemChangesNoResult() throws InvalidScenario {
         Scenario scenario = ScenarioReader.read(
-                "old-rows", SCENARIO, Campaign.isFull() ? List.of() : List.of("adjudicator.promise-interval=200ms"));
+                "old-rows",
+                SCENARIO,
+                FullCheck.isRunning() ? List.of() : List.of("adjudicator.promise-interval=200ms"));
         Experiment forgets = Experiment.of(scenario, scenario.topology().design(), 1, Options.STANDARD);
         Experiment keeps =
                 Experiment.of(scenario, scenario.topology().design(), 1, Options.STANDARD.observing(new Observer() {}));
