@@ -34,7 +34,7 @@ class FirstCommitterWinsPropertyTest {
     }
 
     @Property(tries = 60)
-    @Tag("slow")
+    @Tag("long")
     void acrossShards(@ForAll("asks") List<Ask> asks) {
         firstCommitterWins(3, Map.of(), asks);
     }

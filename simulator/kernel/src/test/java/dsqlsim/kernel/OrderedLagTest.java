@@ -34,7 +34,7 @@ class OrderedLagTest {
     }
 
     @Property
-    @Tag("slow")
+    @Tag("long")
     void recordsKeepTheirOrderAndTheirLagHasTheDistribution(
             @ForAll("distributions") String text, @ForAll("ratesPerSecond") double rate) {
         Distribution distribution = DistributionParser.parse(text);

@@ -17,6 +17,7 @@ class DistributionTest {
     private static final long[] SEEDS = {101, 202, 303};
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource(delimiter = '|', textBlock = """
                     exponential(10ms)                 | 10                 | 0.04                | 100                | 1.131370849898476
                     11ms + exponential(0.5ms)         | 11.5               | 0.002               | 0.25               | 0.00282842712474619

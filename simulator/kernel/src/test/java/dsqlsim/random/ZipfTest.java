@@ -21,7 +21,7 @@ class ZipfTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {0.1, 0.5, 0.99, 1, 1.0000000001, 1.5, 3})
-    @Tag("slow")
+    @Tag("long")
     void ranksFollowTheLawWithoutATableToo(double skew) {
         follows(new RejectionInversion(1000, skew), skew);
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** The checker agrees with the definitions of the models on whatever is small enough for trying everything. */
 class HistoryOracleTest {
     @Property(tries = 1500)
-    @Tag("slow")
+    @Tag("long")
     void tinyHistoriesAreJudgedByTheDefinition(@ForAll long seed) {
         History history = TinyHistories.draw(seed);
         for (Model model : Model.values()) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** New keys for a hot row bound the size of a history, and change no verdict. */
 class ListHistoryTest {
     @Test
-    @Tag("slow")
+    @Tag("long")
     void newKeysHideNoAnomalyAndInventNone() {
         List<HistoryVerdict> verdicts = new ArrayList<>();
         for (int seed = 0; seed < 500; seed++) {

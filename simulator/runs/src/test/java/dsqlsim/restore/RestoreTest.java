@@ -180,7 +180,7 @@ class RestoreTest {
             backup        | backup.first=22s                | every available backup is newer than 20 s
             backup        | backup.retention=10s            | every available backup is newer than 20 s
             """)
-    @Tag("slow")
+    @Tag("long")
     void anImpossibleRestoreIsRejected(String restore, String setting, String reason) throws Exception {
         RestoreRuns run =
                 new RestoreRuns(DSQL, DROP + ", {at: 30s, restore: " + restore + "}", setting, "duration=35s");
@@ -211,7 +211,7 @@ class RestoreTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void dsqlWaitsForARestorablePointOnlyIfALagIsStated() throws Exception {
         String settings =
                 "settings={backup.point-in-time: on, backup.restore-time: 10s, backup.data-size: 0B, backup.repoint: 5s}";
@@ -255,7 +255,7 @@ class RestoreTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aRestoreStartsAgainAfterTheOutageOfItsRegion() throws Exception {
         RestoreRuns run = new RestoreRuns(DSQL, DROP + RESTORE + ", {at: 33s, for: 7s, region-outage: us-east-1}");
 
@@ -264,7 +264,7 @@ class RestoreTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aRestoreContinuesThroughTheOutageOfAZone() throws Exception {
         RestoreRuns run = new RestoreRuns(DSQL, DROP + RESTORE + ", {at: 33s, for: 20s, zone-outage: us-east-1a}");
 
@@ -283,7 +283,7 @@ class RestoreTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aComparisonFollowsARestoreOfManyHoursAtReducedLoad() throws Exception {
         Scenario scenario = RestoreRuns.scenario(
                 "self-managed",

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class StoppedWritesTest {
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aRestoreDiscardsOnlyTheCommitsBeforeItsOrder() throws InvalidScenario {
         for (Architecture each : Architectures.all()) {
             RestoreRuns run = new RestoreRuns(

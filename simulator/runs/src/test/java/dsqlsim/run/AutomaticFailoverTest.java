@@ -59,7 +59,7 @@ class AutomaticFailoverTest {
         "'zone-outage: us-east-1a', 20, 2, 1, 1",
         "'crash: {role: database}', 60, 5, 5, 3"
     })
-    @Tag("slow")
+    @Tag("long")
     void failoverTakesTheRestOfTheLeaseAndTheProxysChecks(String fault, int ttl, int loop, int interval, int rise) {
         double[] seconds = downtimes(
                 "faults=[{id: f, at: 20s, " + fault + "}]",
@@ -223,7 +223,7 @@ class AutomaticFailoverTest {
         "'for: 60s, crash: {role: database}', on, 1, 60, 85",
         "'for: 60s, crash: {role: standby}', on, 1, 60, 85"
     })
-    @Tag("slow")
+    @Tag("long")
     void synchronousCommitsWaitUntilTheAgentHasAStandbyOrMayDoWithout(
             String fault, String strict, int standbys, double low, double high) {
         String[] overrides = {
@@ -258,7 +258,7 @@ class AutomaticFailoverTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void patroniRaisesAShortLease() {
         String lease = "self-managed.failover-after=10s";
         assertWithin(downtimes(lease), 21.5, 30);

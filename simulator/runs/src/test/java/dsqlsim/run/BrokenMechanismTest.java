@@ -27,6 +27,7 @@ class BrokenMechanismTest {
     }
 
     @Test
+    @Tag("long")
     void withoutALeaseALeaderThatWasCutOffBreaksItsPromises() {
         safe(isolatedZone("on"));
         assertThat(verdict(isolatedZone("off"), "promise-kept")).isEqualTo(SafetyVerdict.VIOLATED);
@@ -86,6 +87,7 @@ class BrokenMechanismTest {
     }
 
     @Test
+    @Tag("long")
     void withoutEvictionASurvivorWaitsUntilItDaresToTakeOver() {
         assertThat(recovery("on")).isLessThan(4);
         assertThat(recovery("off")).isGreaterThan(5);

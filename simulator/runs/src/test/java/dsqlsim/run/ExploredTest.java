@@ -33,7 +33,7 @@ class ExploredTest {
                 "learners-standby",
                 "tries-pile-up"
             })
-    @Tag("slow")
+    @Tag("long")
     void goesOnAfterItsFaults(String name) throws IOException, InvalidScenario {
         Path file = Path.of("src/test/resources/explored", name + ".yaml");
         Scenario scenario = ScenarioReader.read(name + ".yaml", Files.readString(file), List.of());

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Transactions that are too large or too old are refused, by whoever notices. */
 class LimitsTest {
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aTransactionThatGrewTooOldOnItsWayIsRefusedByTheLeader() {
         RunResult result = safe(run(
                 ONE_REGION,

@@ -176,7 +176,7 @@ class LwwTest {
 
     /** With a rate of 2/s and a lag of 0.5 s a read misses 1 - 1/e; the count of missed versions has mean 1. */
     @Test
-    @Tag("slow")
+    @Tag("long")
     void readsAreStaleAsOftenAsTheLagSays() {
         VersionsBehind behind = new VersionsBehind();
         RunResult result = Told.run(Options.STANDARD.observing(behind), STALE, "active-active-lww.lag=500ms");
@@ -187,7 +187,7 @@ class LwwTest {
 
     /** With a delay of its own for each update the newest is missing with rate / (rate + 1 / mean). */
     @Test
-    @Tag("slow")
+    @Tag("long")
     void delaysThatOvertakeMakeHalfTheReadsStale() {
         RunResult result = Told.run(STALE, "active-active-lww.apply-delay=exponential(500ms)");
         assertThat(staleShare(result)).isCloseTo(0.5, within(0.03));
@@ -292,7 +292,7 @@ class LwwTest {
                 "disk: {role: replica, zone: us-east-1a, lose: true}",
                 "disk: {role: replica, zone: us-east-1a, stall: true}"
             })
-    @Tag("slow")
+    @Tag("long")
     void oneReplicaLessLosesNothing(String fault) {
         RunResult result = Told.run(
                 BOTH_WRITE, "active-active-lww.rebuild-time=2s", "faults=[{id: f, at: 5s, for: 10s, " + fault + "}]");

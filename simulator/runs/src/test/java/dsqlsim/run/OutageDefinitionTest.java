@@ -76,7 +76,7 @@ class OutageDefinitionTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void oneStoragePartitionOfSixteenIsAnOutageThatItsFaultsShare() {
         String crash = "{id: %s, at: 5s, for: 25s, crash: {role: storage, zone: us-east-1%<s, pick: 3}}";
         RunResult result = oneRegion(
@@ -92,7 +92,7 @@ class OutageDefinitionTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theTransactionThatIsHitWorstIsNamed() {
         RunResult result = oneRegion(
                 "topology.shards=3",
@@ -152,7 +152,7 @@ class OutageDefinitionTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void slowServiceIsNoOutageUnlessTheObjectiveLimitsLatency() {
         assertThat(farFailover("{rto: 20s}").objective().verdict()).isEqualTo(Verdict.MET);
         RecoveryTime time = rto(farFailover("{rto: 20s}"), "ap-south-1", "write");
@@ -225,8 +225,10 @@ class OutageDefinitionTest {
     @Test
     @Tag("slow")
     void clientsWithoutABaselineAreJudged() {
-        RunResult result =
-                twoRegions("workload.two.arrivals=6/min", "faults=[{id: f, at: 2s, region-outage: us-east-2}]");
+        RunResult result = twoRegions(
+                "workload.two.arrivals=6/min",
+                "adjudicator.promise-interval=50ms",
+                "faults=[{id: f, at: 2s, region-outage: us-east-2}]");
         assertThat(rto(fault(result, "f"), "us-east-2", "write").recovered()).isFalse();
     }
 

@@ -163,7 +163,7 @@ class OutcomeMatrixTest {
     // ---- the matrix
 
     @TestFactory
-    @Tag("slow")
+    @Tag("long")
     Stream<DynamicTest> storageCopyLost() {
         String f = "storage copy";
         String copy = "{id: f, at: 10s, disk: {role: storage, zone: us-east-1a, pick: 0, lose: true}}";
@@ -191,7 +191,7 @@ class OutcomeMatrixTest {
     }
 
     @TestFactory
-    @Tag("slow")
+    @Tag("long")
     Stream<DynamicTest> computeNodeLost() {
         String f = "compute node";
         String writer = "{id: f, at: 10s, crash: {role: writer, region: us-east-1}}";
@@ -235,7 +235,7 @@ class OutcomeMatrixTest {
     }
 
     @TestFactory
-    @Tag("slow")
+    @Tag("long")
     Stream<DynamicTest> zoneLost() {
         String f = "zone";
         String zone = "{id: f, at: 10s, zone-outage: us-east-1a}";
@@ -258,7 +258,7 @@ class OutcomeMatrixTest {
     }
 
     @TestFactory
-    @Tag("slow")
+    @Tag("long")
     Stream<DynamicTest> regionLost() {
         String f = "region";
         String region = "{id: f, at: 10s, region-outage: us-east-1}";
@@ -323,7 +323,7 @@ class OutcomeMatrixTest {
     }
 
     @TestFactory
-    @Tag("slow")
+    @Tag("long")
     Stream<DynamicTest> linkCut() {
         String f = "link cut";
         String cut = "{id: f, at: 10s, partition: {between: [[us-east-1], [us-east-2]]}}";

@@ -33,7 +33,7 @@ class PartitionTest {
                 "between: [[us-east-1], [us-east-2]], direction: outbound",
                 "between: [[us-east-1], [us-east-2]], direction: inbound"
             })
-    @Tag("slow")
+    @Tag("long")
     void ofAPairOfRegionsOnlyTheOneInTheMajorityServes(String cut) {
         ServiceWatch virginia = new ServiceWatch(0);
         ServiceWatch ohio = new ServiceWatch(1);
@@ -64,7 +64,7 @@ class PartitionTest {
                 "between: [[us-east-2], [us-west-2]]",
                 "between: [[us-east-2], [us-west-2]], direction: outbound"
             })
-    @Tag("slow")
+    @Tag("long")
     void withoutTheWitnessBothRegionsServe(String cut) {
         ServiceWatch virginia = new ServiceWatch(0);
         ServiceWatch ohio = new ServiceWatch(1);
@@ -93,7 +93,7 @@ class PartitionTest {
                 "between: [[us-east-1a], [us-east-1b]], direction: outbound",
                 "between: [[us-east-1b], [us-east-1a]], direction: outbound"
             })
-    @Tag("slow")
+    @Tag("long")
     void zonesOfARegionMayBeCutInAnyShape(String cut) {
         CommitWatch watch = new CommitWatch();
         RunResult result = safe(run(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class ProgressShareTest {
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aRunThatEndsByCountTellsHowFarItIs() {
         List<Double> shares = new ArrayList<>();
         Scenario scenario = Small.scenario("small.yaml", "duration=1h", "stop={attempts: 4000}");

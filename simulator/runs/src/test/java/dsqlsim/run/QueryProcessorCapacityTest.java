@@ -21,14 +21,14 @@ class QueryProcessorCapacityTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void enoughOfThemMakeNoDifference() {
         assertThat(with("1000").run().fingerprint())
                 .isEqualTo(with("unlimited").run().fingerprint());
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void someMakeStatementsWait() {
         assertThat(statement(with("6"))).isGreaterThan(1.05 * statement(with("unlimited")));
         assertThat(with("6").workloads().get(0).availability()).isGreaterThan(0.99);

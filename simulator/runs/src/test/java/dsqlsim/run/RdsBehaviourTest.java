@@ -66,7 +66,7 @@ class RdsBehaviourTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void failoversFollowTheMeasurementsAndReachTheDocumentedTime() {
         List<Double> seconds = IntStream.rangeClosed(1, 41)
                 .mapToObj(seed -> downtime(Told.run(RDS, "duration=5m", "seed=" + seed)))

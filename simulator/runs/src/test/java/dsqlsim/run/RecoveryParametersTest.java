@@ -25,7 +25,7 @@ class RecoveryParametersTest {
     private static final String LOSS = "faults=[{id: loss, at: 4s, region-outage: us-east-2}]";
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void halfTheTimeToDetectIsThatMuchLessTimeToRecover() {
         assertThat(meanRecovery("3s") - meanRecovery("1.5s")).isCloseTo(1.5, within(0.15));
     }
@@ -58,7 +58,7 @@ class RecoveryParametersTest {
 
     @ParameterizedTest
     @CsvSource({"30ms..60ms, 0.03, 0.11", "200ms..210ms, 0.2, 0.27", "500ms..510ms, 0.5, 0.57"})
-    @Tag("slow")
+    @Tag("long")
     void aLeaderThatDiedIsMissedForAnElectionTimeout(String timeout, double shortest, double longest) {
         RunResult result = safe(run(
                 ONE_REGION,

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** During a self-managed restore, a shortened run has its full load only before the step that clients can notice. */
-@Tag("slow")
+@Tag("long")
 class RestoreDeadlineTest {
     private static final long WINDOW_NANOS = 10_000_000_000L;
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A restore into another region reuses the simulated nodes, which must add no downtime. */
-@Tag("slow")
+@Tag("long")
 class RestoreElsewhereTest {
     private static final String TEXT = """
             dsqlsim: 1

@@ -119,6 +119,7 @@ class SelfManagedTest {
 
     /** With the log shipped every 5 minutes the age of that counts: mean 150 s. */
     @Test
+    @Tag("long")
     void aShippedLogMakesItMinutes() {
         double sum = 0;
         int runs = 40;
@@ -191,6 +192,7 @@ class SelfManagedTest {
     // ---- what is less than a burnt machine
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(
             strings = {
                 "for: 2m, crash: {role: database}",
@@ -221,6 +223,7 @@ class SelfManagedTest {
 
     /** The next machine is lost while people prepare it: they begin again. */
     @Test
+    @Tag("long")
     void aSecondFaultInterruptsTheRepair() {
         RunResult once = Told.run(LIFE);
         String second = "{id: again, at: 32.5h, for: 4h, zone-outage: us-east-1a}";
@@ -241,6 +244,7 @@ class SelfManagedTest {
     private static final String BURNT = "faults=[{id: burnt, at: 5m, disk: {role: database, lose: true}}]";
 
     @Test
+    @Tag("long")
     void aStandbyLosesWhatHadNotArrivedAndASynchronousOneNothing() {
         String far = "network={zone: 40ms}";
         String automatic = "self-managed.failover=automatic";
@@ -272,6 +276,7 @@ class SelfManagedTest {
     }
 
     @Test
+    @Tag("long")
     void withASynchronousStandbyGoneCommitsWait() {
         String crash = "faults=[{id: f, at: 5m, for: 3m, crash: {role: standby}}]";
         String quick = "self-managed.restart-time=10s";

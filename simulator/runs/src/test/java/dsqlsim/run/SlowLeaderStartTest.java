@@ -39,6 +39,7 @@ class SlowLeaderStartTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource(delimiter = '|', textBlock = """
             1 | crash: {role: adjudicator-leader}             | pre-vote=on
             1 | crash: {role: adjudicator-leader}             | pre-vote=off

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class SlowLinksTest {
     /** Each grant of 60 ms has used up 40 when it comes: what is left must still hold a commit. One workload for each zone gives 91 to 94 %. */
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aLeaderWhoseGrantsComeLateLeadsLessAndGoesOnCommitting() {
         RunResult result = safe(
                 run(ONE_REGION, "faults=[{id: slow, at: 2s, for: 5s, impair: {isolate: [us-east-1a], delay: 20ms}}]"));

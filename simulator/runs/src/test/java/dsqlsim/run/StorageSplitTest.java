@@ -104,7 +104,7 @@ class StorageSplitTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void faultOfTheNewPartitionStopsOnlyItsRows() {
         RunLog log = run(
                 4,

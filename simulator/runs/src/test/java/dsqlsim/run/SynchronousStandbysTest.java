@@ -3,16 +3,17 @@ package dsqlsim.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.RunResult;
+import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.StringJoiner;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 /** Generated sequences of temporary faults in both of Patroni's synchronous modes, with its real timers and without an operator. */
-@Tag("slow")
+@Tag("long")
 class SynchronousStandbysTest {
     private static final String CLUSTER = """
             dsqlsim: 1
@@ -41,13 +42,13 @@ class SynchronousStandbysTest {
             "partition: {between: [[{role: database}], [NODES]]}",
             "disk: {target: NODES, stall: true}");
 
-    static IntStream seeds() {
-        return IntStream.range(0, 60);
+    @Test
+    @Searched(SearchArea.SAFETY)
+    void noAcknowledgedCommitIsLostAndWritesResume() {
+        Campaign.seeds(60).forEach(SynchronousStandbysTest::check);
     }
 
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void noAcknowledgedCommitIsLostAndWritesResume(int seed) {
+    private static void check(int seed) {
         SplittableRandom random = new SplittableRandom(seed);
         StringJoiner faults = new StringJoiner(", ", "faults=[", "]");
         int at = 10;
@@ -58,12 +59,14 @@ class SynchronousStandbysTest {
                     : "for: " + random.nextInt(1, 70) + "s, " + FAULTS.get(random.nextInt(FAULTS.size()));
             faults.add("{at: " + at + "s, " + fault.replace("NODES", NODES.get(random.nextInt(NODES.size()))) + "}");
         }
-        RunResult result = Told.run(
-                CLUSTER,
-                faults.toString(),
-                "seed=" + seed,
-                "self-managed.standbys=" + (1 + seed % 2),
-                "self-managed.sync-strict=" + (seed % 4 < 2 ? "on" : "off"));
+        String[] overrides = {
+            faults.toString(),
+            "seed=" + seed,
+            "self-managed.standbys=" + (1 + seed % 2),
+            "self-managed.sync-strict=" + (seed % 4 < 2 ? "on" : "off")
+        };
+        Campaign.input("overrides.txt", String.join("\n", overrides));
+        RunResult result = Told.run(Campaign.input("scenario.yaml", CLUSTER), overrides);
         assertThat(Told.check(result, "durability").examined()).isPositive();
         assertThat(Told.check(result, "durability").anomalies())
                 .as("%s", faults)

@@ -57,6 +57,7 @@ class Table6Test {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(
             strings = {
                 "query-processor",
@@ -152,6 +153,7 @@ class Table6Test {
     }
 
     @Test
+    @Tag("long")
     void row4OregonIsInvisibleUntilOneOfThePairIsLost() {
         RunResult result = safe(run(QUIET, "faults=[{id: loss, at: 8s, region-outage: us-east-2}]"));
         LatencyStats before = workload(result, "before", "virginia").latency().get("commit");
@@ -193,6 +195,7 @@ class Table6Test {
     // ---- 7 and 8: concurrency
 
     @Test
+    @Tag("long")
     void row7OneHotRowIsBoundByTheCommitPathWhateverTheNumberOfClients() {
         RunResult few = hot(8);
         RunResult many = hot(64);
@@ -230,6 +233,7 @@ class Table6Test {
     }
 
     @Test
+    @Tag("long")
     void row8TransactionsThatOnlyReadNeverAbort() {
         RunResult result = safe(run(
                 TWO_REGIONS,

@@ -24,7 +24,7 @@ class TransactionsOracleTest {
     private static final List<String> ARCHITECTURES = List.of("dsql-single-region", "aurora-multi-az", "self-managed");
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theReportedOutagesAreThoseOfTheTransactionLog() throws IOException {
         int outages = 0;
         for (int seed = 1; seed <= RUNS; seed++) {

@@ -22,6 +22,7 @@ class UncheckedRecordTest {
             """;
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource(delimiter = '|', textBlock = """
             routing={by: dns, policy: latency, failover: [us-east-2, us-west-2]}   | us-west-2           | true
             routing={by: dns, policy: latency, failover: [us-east-2, us-west-2]}   | us-east-2 us-west-2 | true

@@ -64,7 +64,7 @@ class VerdictEvidenceTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aFaultThatDoesNotProlongAnOutageIsNotChargedWithIt() {
         RunResult result = twoRegions(
                 "duration=55s",
@@ -101,7 +101,7 @@ class VerdictEvidenceTest {
 
     /** With the first seed, ten connection attempts reach the old address just before service returns. */
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theSeedDoesNotMakeAHarmlessFaultProlongAnOutage() {
         List<Long> seeds = new ArrayList<>(List.of(5765646870572033188L));
         LongStream.range(0, 10).forEach(seeds::add);

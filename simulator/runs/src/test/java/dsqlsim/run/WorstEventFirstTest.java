@@ -72,6 +72,7 @@ class WorstEventFirstTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(ints = {1, 2, 3})
     void aTotalOutagePrecedesItsTail(int seed) throws InvalidScenario {
         assertThat(Gist.sentences(run(STANDBY, seed)).get(0))
@@ -79,6 +80,7 @@ class WorstEventFirstTest {
     }
 
     @Test
+    @Tag("long")
     void aShortStopPrecedesALongerDegradation() throws InvalidScenario {
         RunResult result = run(SALE, "faults.1={id: stop, at: 40s, for: 3s, region-outage: us-west-2}", "duration=70s");
 
@@ -86,6 +88,7 @@ class WorstEventFirstTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(ints = {10, 17, 38})
     void aShortStopWithinADegradationComesFirst(int at) throws InvalidScenario {
         RunResult result = run(CONFLICTS, "faults.1.at=" + at + "s");
@@ -100,6 +103,7 @@ class WorstEventFirstTest {
     }
 
     @Test
+    @Tag("long")
     void aDegradationHidesNoNarrowMiss() throws InvalidScenario {
         String cut = "{id: cut, at: 20s, for: 6s, partition: {isolate: [us-east-1], clients: only}}";
         String load = "workload.0.arrivals=30/s";
@@ -154,6 +158,7 @@ class WorstEventFirstTest {
     }
 
     @Test
+    @Tag("long")
     void anIncidentPrecedesALoadThatFailsALittleWithoutIt() throws InvalidScenario {
         assertThat(Gist.of(run(SALE)))
                 .containsSubsequence("Service continued, but", "The load fails without any fault")
@@ -184,6 +189,7 @@ class WorstEventFirstTest {
     }
 
     @Test
+    @Tag("long")
     void aSecondFaultSplitsADegradation() throws InvalidScenario {
         RunResult result = run(SALE);
 
@@ -210,6 +216,7 @@ class WorstEventFirstTest {
     }
 
     @Test
+    @Tag("long")
     void aStandbyBesideItsEndpointCrossesNoCut() throws InvalidScenario {
         RunResult result = run(STANDBY, "faults=[{at: 20s, partition: {isolate: [eu-west-1]}}]");
 

@@ -128,6 +128,7 @@ class CorrectionsTest {
     }
 
     @Test
+    @Tag("long")
     void aFileWithManyErrorsReportsAllAndCorrectsTheFirst() {
         List<String> errors = errors(file("top", "faults:\n" + "- {at: 1s, partition: us-east-2}\n".repeat(400)));
         assertThat(errors).hasSize(400);
@@ -136,6 +137,7 @@ class CorrectionsTest {
     }
 
     @Property(tries = 200)
+    @Tag("long")
     void aShownFormIsValidInPlaceOfTheGuess(
             @ForAll("topologies") String topology, @ForAll("keys") List<String> key, @ForAll("values") String value) {
         String text = file(key.get(0), key.get(1) + ": " + value) + topology;

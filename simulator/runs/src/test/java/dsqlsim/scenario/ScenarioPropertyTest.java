@@ -70,6 +70,7 @@ class ScenarioPropertyTest {
     }
 
     @Property
+    @Tag("long")
     void arbitraryOverridesNeverThrow(@ForAll @StringLength(max = 40) String override) {
         read(Scenarios.SHORT, override);
         read(Scenarios.SHORT, "workload.w.arrivals=" + override);

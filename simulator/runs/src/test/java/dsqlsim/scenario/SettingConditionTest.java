@@ -108,6 +108,7 @@ class SettingConditionTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @MethodSource("systems")
     void warnedSettingsChangeNothingAndTheOthersAreRead(List<String> overrides) throws InvalidScenario {
         Scenario system = read(overrides);

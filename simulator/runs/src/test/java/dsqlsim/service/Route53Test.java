@@ -17,7 +17,7 @@ class Route53Test {
     private static final double OUT_AT = 47;
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void threeProbesOfOneChecker() {
         assertThat(mean(detections(10, 1))).isCloseTo(25, within(4 * 10 / Math.sqrt(12 * SEEDS)));
         assertThat(detections(10, 1)).allMatch(seconds -> seconds >= 20 && seconds <= 30);
@@ -27,7 +27,7 @@ class Route53Test {
 
     /** The 14th of 16 uniform phases, and two intervals more. */
     @Test
-    @Tag("slow")
+    @Tag("long")
     void eighteenPercentOfSixteenCheckers() {
         assertThat(mean(detections(10, 16))).isCloseTo(20 + 10 * 14 / 17.0, within(0.2));
         assertThat(mean(detections(30, 16))).isCloseTo(60 + 30 * 14 / 17.0, within(0.6));

@@ -121,6 +121,7 @@ class ArrivalsTest {
     }
 
     @Test
+    @Tag("long")
     void transactionsHaveNumbersOfTheirOwn() {
         Laboratory laboratory =
                 new Laboratory(3).start(A, B, workload("c", closed(10, 0)).build());

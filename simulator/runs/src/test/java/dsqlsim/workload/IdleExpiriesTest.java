@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("slow")
+@Tag("long")
 class IdleExpiriesTest {
     private static final String IDLE = "schedule: [{at: 1s, writes: [1]}, {at: 8s, writes: [2]}]";
 

@@ -95,7 +95,7 @@ class LogTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aRunThroughManyEntriesKeepsOnlyItsWindow() {
         Log log = new Log();
         for (int n = 1; n <= 100_000; n++) {

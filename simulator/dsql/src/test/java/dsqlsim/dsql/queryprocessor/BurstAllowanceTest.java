@@ -15,7 +15,7 @@ class BurstAllowanceTest {
     @ParameterizedTest
     @CsvSource({"1, 900, 0, 0", "80, 0, 0, 0", "90, 0, 0, 1", "90, 900, 0, 0", "110, 0, 200, 200", "110, 400, 200, 200"
     })
-    @Tag("slow")
+    @Tag("long")
     void onlyALastingExcessIsPredicted(int perSecond, int storm, long least, long most) {
         assertThat(IntStream.range(0, 200)
                         .filter(seed -> runsOut(seed, perSecond, storm))

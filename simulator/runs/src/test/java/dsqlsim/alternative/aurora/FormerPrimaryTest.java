@@ -22,7 +22,7 @@ class FormerPrimaryTest {
             faults: [{id: drill, at: 20s, failover: {to: us-west-2}}]
             """;
 
-    @Tag("slow")
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(
             strings = {

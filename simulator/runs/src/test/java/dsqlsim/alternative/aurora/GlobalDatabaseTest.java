@@ -55,6 +55,7 @@ class GlobalDatabaseTest {
 
     /** Poisson with the mean of rate times lag: 400 at 500/s and 0.8 s. */
     @Test
+    @Tag("long")
     void lostCommitsArePoisson() {
         String failing = """
                 preset: ideal
@@ -104,6 +105,7 @@ class GlobalDatabaseTest {
     }
 
     @Test
+    @Tag("long")
     void aShortFailoverTimeDoesNotShortenTheFenceOfAHealthyPrimary() {
         for (String time : new String[] {"0s", "5s", "13.1s"}) {
             Ran ran = Ran.of(
@@ -156,6 +158,7 @@ class GlobalDatabaseTest {
     }
 
     @Test
+    @Tag("long")
     void aSwitchoverThatIsInterruptedIsGivenUp() {
         Ran ran = Ran.of(TEXT + """
                 faults:
@@ -179,6 +182,7 @@ class GlobalDatabaseTest {
     }
 
     @Test
+    @Tag("long")
     void aHeadlessSecondaryNeedsAnInstanceFirst() {
         Ran ran = Ran.of(DARK + FAILOVER, FAST, "duration=1100s", "settings.aurora-global.headless=on");
         assertThat(ran.at("instance-created")).isBetween(350.0, 960.0);
@@ -187,6 +191,7 @@ class GlobalDatabaseTest {
 
     /** It stops for 40 of 118 s; who began in the last half of that is served after it, by a later try or by waiting for a connection. */
     @Test
+    @Tag("long")
     void withABoundOnRpoThePrimaryStopsWhenItsOnlySecondaryLags() {
         Ran free = Ran.of(CUT);
         assertThat(free.workload("virginia").availability()).isEqualTo(1.0);

@@ -27,6 +27,7 @@ class LibraryPoolsTest {
     }
 
     @Test
+    @Tag("long")
     void rubyFailsUntilItsConnectionsExpire() {
         assertThat(run("dsql-ruby-pg, zone: us-east-1a", CRASH).cause("f")).contains("keeps broken connections");
         assertThat(rto(run("dsql-ruby-pg, zone: us-east-1a, connections: {max-age: 40s}", CRASH)))
@@ -46,6 +47,7 @@ class LibraryPoolsTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({"dsql-python, 4", "dsql-sqlx, 0", "'dsql-python, connections: {validation-timeout: 1s}', 0"})
     void eachUntestedConnectionFailsOneRequest(String client, int failures) {
         assertThat(Math.round(900
@@ -64,6 +66,7 @@ class LibraryPoolsTest {
     }
 
     @Test
+    @Tag("long")
     void sqlxOutlastsRefusalsAndDropsSilentConnections() {
         assertThat(run("dsql-sqlx", "for: 5s, crash: {role: query-processor}")
                         .workload("app")
@@ -76,6 +79,7 @@ class LibraryPoolsTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({"dsql-jdbc, has no pool", "dsql-npgsql, broke while idle", "dsql-node-postgres, ends the process"})
     void aDifferenceIsReportedOnlyWhereItApplies(String client, String caveat) {
         assertThat(run(client, CRASH).result().warnings()).anyMatch(each -> each.contains(caveat));

@@ -86,6 +86,7 @@ class LocksTest {
 
     /** The same question asked of both: waiting is better than being refused where few rows are wanted by many. */
     @Test
+    @Tag("long")
     void underContentionLocksAreBetter() {
         String tickets = """
                 duration: 10s

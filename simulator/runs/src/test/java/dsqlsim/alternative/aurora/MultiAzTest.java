@@ -42,7 +42,7 @@ class MultiAzTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void withoutAReaderTheWriterIsCreatedAnew() {
         Ran ran = Ran.of(WRITER_CRASH, "duration=1100s", "faults.crash.for=1000s", "settings.aurora.readers=0");
         assertThat(ran.rto("crash", "us-east-1", "write")).isBetween(600.0, 930.0);
@@ -84,7 +84,7 @@ class MultiAzTest {
 
     /** It has records under way when it falls asleep; its successor finds them, and goes on. */
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aWriterThatSleptDoesNotInstallWhatItsSuccessorFound() {
         Ran ran = Ran.of(TEXT + """
                 faults:
@@ -118,7 +118,7 @@ class MultiAzTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aDeadCopyIsRebuiltOnlyFromAReadQuorum() {
         String faults = """
                 faults:
@@ -170,7 +170,7 @@ class MultiAzTest {
 
     /** A failover of 60 to 120 s once in a thousand seconds is out 9 % of the time: once in 30 days 3.47e-5. */
     @Test
-    @Tag("slow")
+    @Tag("long")
     void unavailabilityIsWhatFailoversTake() {
         String failing = """
                 preset: ideal

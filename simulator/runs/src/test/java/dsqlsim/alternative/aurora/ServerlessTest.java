@@ -119,6 +119,7 @@ class ServerlessTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @EnumSource(RunFidelity.class)
     void noScaleModelOmitsTheGrowth(RunFidelity form) {
         Scenario real = Ran.read(

@@ -8,7 +8,6 @@ import dsqlsim.run.play.Options;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
-import dsqlsim.testing.FullCheck;
 import dsqlsim.txn.Observer;
 import dsqlsim.txn.Survivors;
 import java.util.List;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rows that are older than every retention take no memory, unless somebody watches the run. Nothing else may tell the two apart. */
-@Tag("slow")
+@Tag("long")
 class OldRowsTest {
     private static final int ROWS = 20_000;
     private static final String SCENARIO = """
@@ -36,12 +35,8 @@ class OldRowsTest {
             """.formatted(ROWS);
 
     @Test
-    @Tag("sampled")
     void forgettingThemChangesNoResult() throws InvalidScenario {
-        Scenario scenario = ScenarioReader.read(
-                "old-rows",
-                SCENARIO,
-                FullCheck.isRunning() ? List.of() : List.of("adjudicator.promise-interval=200ms"));
+        Scenario scenario = ScenarioReader.read("old-rows", SCENARIO, List.of());
         Experiment forgets = Experiment.of(scenario, scenario.topology().design(), 1, Options.STANDARD);
         Experiment keeps =
                 Experiment.of(scenario, scenario.topology().design(), 1, Options.STANDARD.observing(new Observer() {}));

@@ -35,7 +35,7 @@ class MemoryTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void fourTimesTheTimeKeepsNoMore() {
         Map<String, Long> shorter = after("150s");
         Map<String, Long> longer = after("600s");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs share their run without faults. A result must not depend on the runs before it. */
-@Tag("slow")
+@Tag("long")
 class RunWithoutFaultsTest {
     /** Conflicts fail some requests in normal operation, and the baseline is too short to show how many. */
     private static final String SYSTEM = """
