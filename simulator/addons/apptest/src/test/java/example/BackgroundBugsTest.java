@@ -225,6 +225,7 @@ class BackgroundBugsTest {
     }
 
     @TestFactory
+    @Tag("long")
     Stream<DynamicTest> coordination() {
         return Stream.of(
                 pair(

@@ -121,6 +121,7 @@ class LibrariesTest {
     }
 
     @Test
+    @Tag("long")
     void springsBackoffRepeats() {
         Function<String, List<String>> history = plan -> {
             try (SimulatedApp app = new SimulatedApp(FaultPlan.parse(plan))) {
@@ -140,6 +141,7 @@ class LibrariesTest {
     }
 
     @DsqlTest(runs = 5, faults = FaultType.CONFLICT, maxFaults = 1)
+    @Tag("long")
     @MustCover(Situation.REAL_CONFLICT)
     void jdbi(SimulatedApp app) {
         Jdbi jdbi = Jdbi.create(app.schema(Bank.SCHEMA).dataSource());
@@ -148,6 +150,7 @@ class LibrariesTest {
     }
 
     @DsqlTest(runs = 5, faults = FaultType.CONFLICT)
+    @Tag("long")
     @MustCover(Situation.REAL_CONFLICT)
     void jooq(SimulatedApp app) {
         DSLContext jooq = DSL.using(app.schema(Bank.SCHEMA).dataSource(), SQLDialect.POSTGRES);
@@ -163,6 +166,7 @@ class LibrariesTest {
     }
 
     @DsqlTest(runs = 5, faults = FaultType.CONFLICT)
+    @Tag("long")
     @MustCover(Situation.REAL_CONFLICT)
     void hibernate(SimulatedApp app) {
         Configuration configuration = new Configuration().addAnnotatedClass(AccountRow.class);

@@ -44,6 +44,7 @@ class PoolsAndSchedulersTest {
             """;
 
     @DsqlTest(runs = 20)
+    @Tag("long")
     @MustCover({Situation.CONNECTION_BROKEN, Situation.UNKNOWN_COMMITTED})
     void hikariReplacesBrokenConnectionsWhileItIsExhausted(SimulatedApp app) {
         Bank.pooledPayments(app);
@@ -69,6 +70,7 @@ class PoolsAndSchedulersTest {
     }
 
     /** Two schedulers share three tasks. Each task must run, although its scheduler may crash. */
+    @Tag("long")
     @DsqlTest(
             runs = 10,
             maxFaults = 1,
@@ -128,6 +130,7 @@ class PoolsAndSchedulersTest {
         app.run();
     }
 
+    @Tag("long")
     @DsqlTest(
             runs = 15,
             faults = {FaultType.CONFLICT, FaultType.LOSE_REPLY})

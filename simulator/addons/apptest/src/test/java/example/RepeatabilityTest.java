@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plans give the same histories in another JVM, in any order. {@code -Ddsqlsim.other-java=HOME} selects that JVM's JDK. */
-@Tag("slow")
+@Tag("long")
 class RepeatabilityTest {
     /** Prints the histories of the first plans. */
     static final class OtherProcess {

@@ -290,6 +290,7 @@ class SearchTest {
     }
 
     @Test
+    @Tag("long")
     void jqwikFindsShrinksAndReplays() {
         Map<String, Throwable> failures = failures(WithJqwik.class, 3);
         assertThat(failures).containsOnlyKeys("paysTwice", "uncovered");

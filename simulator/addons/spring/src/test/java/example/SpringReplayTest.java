@@ -17,7 +17,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /** A replay logs what a search silences. That must not change its simulated time. */
-@Tag("slow")
+@Tag("long")
 class SpringReplayTest {
     private static final String REPLAY = "dsqlsim.replay";
     private static final String PLAN = "1";

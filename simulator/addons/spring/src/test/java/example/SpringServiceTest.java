@@ -66,6 +66,7 @@ class SpringServiceTest {
     }
 
     @Test
+    @Tag("long")
     void aCrashRepeatsAMailAndTheRunRepeatsExactly() {
         List<List<String>> histories = new ArrayList<>();
         for (int run = 0; run < 2; run++) {

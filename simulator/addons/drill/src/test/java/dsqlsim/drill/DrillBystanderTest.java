@@ -170,6 +170,7 @@ class DrillBystanderTest {
     }
 
     @Test
+    @Tag("long")
     void onlyItsOwnOptionAcceptsALockOut() throws Exception {
         Path file = Files.writeString(sandbox.folder.resolve("large.yaml"), APP.replace("pool: 4", "pool: 20"));
         for (String option : List.of("--yes", "--allow-lockout")) {

@@ -322,6 +322,7 @@ class DrillSafetyTest {
 
     /** The first case kills the process group during a command. The second kills the drill during its clean-up. */
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({
         "kill -KILL -$PPID; sleep 1; echo fault >> steps, echo cleaned >> steps",
         "echo fault >> steps; kill -TERM $PPID, kill -KILL $PPID; sleep 1; echo cleaned >> steps"

@@ -168,6 +168,7 @@ class ClientCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aCommandKeepsItsStreamsGetsSignalsAndLeavesNothingBehind() throws Exception {
         Path temporary = Files.createDirectory(folder.resolve("tmp"));
         Path ready = Files.writeString(

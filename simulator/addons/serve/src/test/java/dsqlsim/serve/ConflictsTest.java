@@ -128,6 +128,7 @@ class ConflictsTest {
     }
 
     @Test
+    @Tag("long")
     @Searched(SearchArea.SAFETY)
     void interleavedTransfersConserveMoneyAndRepeatExactly() {
         List<String> first = new ArrayList<>();
@@ -141,6 +142,7 @@ class ConflictsTest {
     }
 
     @Test
+    @Tag("long")
     void anAdjudicatorWithoutConflictChecksIsNoticed() {
         assertThat(transfer(new ArrayList<>(), "faults.planted-bug=no-conflict-check"))
                 .anyMatch(defect -> defect.contains("lost update"));

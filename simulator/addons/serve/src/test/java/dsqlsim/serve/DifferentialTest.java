@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * Compares a writer and a reader with plain PostgreSQL at REPEATABLE READ, on random schemas. Only in the served cluster, each
  * statement is first run and rolled back, and another client writes in between without committing. Neither may change a result.
  */
-@Tag("slow")
+@Tag("long")
 class DifferentialTest {
     private static final int STATEMENTS = 150;
     private static final List<String> SETTINGS = List.of(

@@ -29,13 +29,13 @@ class EngineScriptsTest {
         served.close();
     }
 
-    /** The gate runs every second script of each file. */
+    /** The gate runs every sixth script of each file. */
     static List<SessionScript> scripts() throws IOException {
         List<SessionScript> scripts = new ArrayList<>();
         for (String name : List.of("moves", "locks", "ddl", "keys", "state", "triggers")) {
             List<SessionScript> all = SessionScript.readResource(name + ".txt");
             for (int i = 0; i < all.size(); i++) {
-                if (FullCheck.includes(i % 2 == 0)) {
+                if (FullCheck.includes(i % 6 == 0)) {
                     scripts.add(all.get(i));
                 }
             }

@@ -9,16 +9,17 @@ import dsqlsim.serve.postgres.EmbeddedServer;
 import dsqlsim.serve.postgres.ReleasedEngine;
 import dsqlsim.serve.postgres.RunDirectory;
 import dsqlsim.serve.postgres.ScratchDatabase;
+import dsqlsim.testing.FullCheck;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The database of an earlier release keeps its contents, and gets the same engine as a new one. */
-@Tag("slow")
+@Tag("sampled")
 class EngineUpgradeTest {
     private static final String ENGINE = """
             select pg_get_functiondef(oid) from pg_proc
@@ -38,8 +39,13 @@ class EngineUpgradeTest {
         }
     }
 
+    /** The gate opens the oldest and the newest database. */
+    static List<String> releases() {
+        return FullCheck.cases(2, List.of("0.2.0", "0.13.0", "0.3.0", "0.4.0", "0.7.0"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.7.0", "0.13.0"})
+    @MethodSource("releases")
     void aReleasedDatabaseOpens(String release) throws Exception {
         Path archive = folder.resolve("database.zip");
         ReleasedEngine.archive(Path.of("src/test/resources/released", release, "engine.sql.gz"), """

@@ -58,16 +58,25 @@ class FixtureCasesTest {
         return shared;
     }
 
-    /** {@code .ci/full} runs variants of what ConflictsTest, ConformanceTest and SnapshotTest check. */
+    /** The gate omits the scripts that need a cluster of their own, and the variants of what other tests check. */
     static List<SessionScript> scripts() throws IOException {
-        return SessionScript.readResource(FullCheck.isRunning() ? "fixture-variants.txt" : "fixtures.txt");
+        List<SessionScript> scripts = new ArrayList<>(SessionScript.readResource("fixtures.txt"));
+        scripts.removeIf(script -> !FullCheck.includes(!isLasting(script)));
+        if (FullCheck.isRunning()) {
+            scripts.addAll(SessionScript.readResource("fixture-variants.txt"));
+        }
+        return scripts;
+    }
+
+    private static boolean isLasting(SessionScript script) {
+        return script.lines().stream().anyMatch(LASTING.asPredicate());
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("scripts")
     @Tag("sampled")
     void holds(SessionScript script) throws IOException {
-        boolean lasting = script.lines().stream().anyMatch(LASTING.asPredicate());
+        boolean lasting = isLasting(script);
         try (VirtualCluster own = lasting ? new VirtualCluster(template.copy(), true) : null) {
             VirtualCluster served = lasting ? own : emptied();
             script.run(served);
@@ -76,6 +85,7 @@ class FixtureCasesTest {
     }
 
     @Test
+    @Tag("long")
     void noCatalogRelationNamesAnObjectOfTheEngine() throws IOException {
         try (VirtualCluster served = new VirtualCluster(template.copy(), true)) {
             VirtualClient client = served.connect(0);
@@ -100,6 +110,7 @@ class FixtureCasesTest {
 
     /** Each statement changes the catalog. Its repetitions get the same replies, and cause OC001 only if PostgreSQL writes again. */
     @Test
+    @Tag("long")
     void onlyDdlThatChangesNothingIsSkipped() throws IOException {
         String statements = """
                 create table if not exists t (id int primary key, v int)

@@ -135,6 +135,7 @@ class ImporterAgainstPostgresTest {
             """.lines().toList();
 
     @Test
+    @Tag("long")
     @Searched(SearchArea.SAFETY)
     void generatedDdlGivesPostgresCatalog() {
         PostgresAddress address = SharedPostgres.newDatabase("imported");

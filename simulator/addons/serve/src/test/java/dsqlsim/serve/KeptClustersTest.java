@@ -90,7 +90,7 @@ class KeptClustersTest {
         if (!FullCheck.isRunning()) {
             return;
         }
-        try (ServeProcess server = new ServeProcess(FullCheck.isRunning(), folder, flags);
+        try (ServeProcess server = new ServeProcess(folder, flags);
                 Connection kept = logIn(server, ready, "w");
                 Connection created = logIn(server, ready, "a%2Fb+%C3%A9")) {
             assertThat(sql(kept, ITEMS)).isEqualTo("1");
@@ -134,7 +134,7 @@ class KeptClustersTest {
     }
 
     @Test
-    @Tag("sampled")
+    @Tag("long")
     void clustersAreSeparateAndOutliveAStopAndAKill() throws Exception {
         Path schema = Files.writeString(
                 folder.resolve("schema.sql"),
@@ -154,7 +154,7 @@ class KeptClustersTest {
             "--json",
             report.toString()
         };
-        try (ServeProcess server = new ServeProcess(FullCheck.isRunning(), folder, flags);
+        try (ServeProcess server = new ServeProcess(folder, flags);
                 Connection one = connect(server, "one");
                 Connection two = connect(server, "two")) {
             assertThatThrownBy(() -> connect(server, "three")).hasMessageContaining("the limit is 2");
@@ -198,7 +198,7 @@ class KeptClustersTest {
             kill(server);
         }
 
-        try (ServeProcess server = new ServeProcess(FullCheck.isRunning(), folder, flags);
+        try (ServeProcess server = new ServeProcess(folder, flags);
                 Connection one = connect(server, "one");
                 Connection two = connect(server, "two")) {
             assertStartedWithoutWarning(server);

@@ -42,6 +42,7 @@ class LoginDefaultsTest {
     }
 
     @Test
+    @Tag("long")
     void aDroppedRoleIsRefusedAlsoAfterARestartUntilAReset() throws Exception {
         String[] flags = {"--fast", "--data=" + folder.resolve("data")};
         try (ServeProcess server = ServeProcess.light(folder, flags);
@@ -63,6 +64,7 @@ class LoginDefaultsTest {
     }
 
     @Test
+    @Tag("long")
     void aSecondDatabaseNameIsRefusedAlsoAfterARestart() throws Exception {
         String[] flags = {"--fast", "--data=" + folder.resolve("data")};
         try (ServeProcess server = ServeProcess.light(folder, flags)) {

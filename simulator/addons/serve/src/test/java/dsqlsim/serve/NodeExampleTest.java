@@ -20,6 +20,7 @@ class NodeExampleTest {
     private static final String ARGUMENTS = "--fast --isolate --init schema.sql -- npm test";
 
     @Test
+    @Tag("long")
     void theExamplePasses() throws IOException, InterruptedException {
         Path modules = Path.of("target/node/node_modules").toAbsolutePath();
         ExternalTool.NODE.require(ExternalTool.find("npm").isPresent());

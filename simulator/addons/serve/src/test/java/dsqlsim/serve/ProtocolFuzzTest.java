@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Feeds mutated conversations to sessions. */
-@Tag("slow")
+@Tag("long")
 class ProtocolFuzzTest {
     private static final int ROUNDS = 100;
 

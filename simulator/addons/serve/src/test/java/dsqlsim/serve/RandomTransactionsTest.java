@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs random transactions that mix savepoints, routines, deferred keys and DDL. */
-@Tag("slow")
+@Tag("long")
 class RandomTransactionsTest {
     private static final Pattern NUMBER = Pattern.compile("#");
     private static final String SCHEMA = """

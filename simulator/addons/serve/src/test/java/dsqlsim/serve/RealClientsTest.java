@@ -198,6 +198,7 @@ class RealClientsTest {
 
     /** This limit has its own server, because on a busy machine it would end the statements of other tests. */
     @Test
+    @Tag("long")
     void aSlowStatementReachesTheLimit() throws Exception {
         try (ServeProcess limited =
                         ServeProcess.light(folder, "--statement-limit", "3", "--postgres", SharedPostgres.url());
@@ -223,6 +224,7 @@ class RealClientsTest {
     }
 
     @Test
+    @Tag("long")
     void theManualShowsTheReportOfTheDoublePayment(@TempDir Path work) throws Exception {
         Map<String, String> environment = nodePackage("pg");
         ExternalTool.NODE.require(ExternalTool.find("node").isPresent());
@@ -260,7 +262,6 @@ class RealClientsTest {
     }
 
     @Test
-    @Tag("long")
     void dbmateMigratesUpAndDown() throws Exception {
         Map<String, String> environment = nodePackage("dbmate");
         Path migrations = Files.createDirectory(folder.resolve("migrations"));
@@ -293,6 +294,7 @@ class RealClientsTest {
     }
 
     @Test
+    @Tag("long")
     void aStatementOutlivesARefusedCancelRequest() throws Exception {
         try (Connection connection =
                         connect("&sslNegotiation=direct&sslmode=verify-full&sslrootcert=" + server.certificate);

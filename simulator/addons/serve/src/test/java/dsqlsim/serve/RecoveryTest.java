@@ -97,6 +97,7 @@ class RecoveryTest {
     }
 
     @Test
+    @Tag("long")
     void theFolderDoesNotGrowAndSessionsOutliveAnArchive() throws Exception {
         try (ServeProcess server = serve("data");
                 Connection client = connect(server, "postgres");

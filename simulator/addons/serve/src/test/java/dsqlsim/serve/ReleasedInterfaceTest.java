@@ -80,6 +80,7 @@ class ReleasedInterfaceTest {
     }
 
     @Test
+    @Tag("long")
     @Tag("external")
     void anInitialSnapshotReachesANewIsolatedCluster() throws Exception {
         List<String> arguments = new ArrayList<>(List.of("--fast", "--isolate", "--enforce", "select-wait-for-job"));
@@ -89,6 +90,7 @@ class ReleasedInterfaceTest {
     }
 
     @Test
+    @Tag("long")
     @Tag("external")
     void aTriggerFires() throws Exception {
         String session = V0_4_0.resolve("serve-session.sql").toString();

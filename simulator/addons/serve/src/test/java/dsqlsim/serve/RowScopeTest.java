@@ -79,6 +79,7 @@ class RowScopeTest {
             "select parent from child where id = #");
 
     @Test
+    @Tag("long")
     @Searched(SearchArea.SAFETY)
     void concurrentTransactionsGetTheSameRepliesAsWithFullMoves() {
         List<String> scoped = replies(SCHEMA);

@@ -124,6 +124,7 @@ class RuleSpellingsTest {
     }
 
     @Test
+    @Tag("long")
     void everySpellingOfAnExampleBreaksItsRule() {
         List<String> missed = new ArrayList<>();
         SqlRulesTest.examples()
@@ -143,6 +144,7 @@ class RuleSpellingsTest {
     }
 
     @Test
+    @Tag("long")
     void theWordsOfRulesAreOrdinaryNames() {
         Set<String> words = new TreeSet<>(List.of("bigserial", "int4", "temp", "pg_advisory_lock", "to_tsvector"));
         for (RuleEntry entry : RULES.entries()) {

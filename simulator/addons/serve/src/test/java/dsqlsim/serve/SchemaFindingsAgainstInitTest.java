@@ -126,6 +126,7 @@ class SchemaFindingsAgainstInitTest {
     }
 
     @Test
+    @Tag("long")
     @Searched(SearchArea.SAFETY)
     void bothFindTheSameRules() {
         Random random = new Random(1L + Campaign.firstSeed());

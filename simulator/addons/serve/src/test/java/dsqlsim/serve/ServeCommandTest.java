@@ -74,6 +74,7 @@ class ServeCommandTest {
     }
 
     @Test
+    @Tag("long")
     void aSecondStartReplacesTheReportsOfTheFirst() {
         for (int i = 0; i < 2; i++) {
             assertThat(run(
@@ -101,6 +102,7 @@ class ServeCommandTest {
     }
 
     @Test
+    @Tag("long")
     void theNextStartDropsTheDatabaseOfAKilledProcess() throws Exception {
         try (SqlBackend admin = new PostgresConnection(SharedPostgres.address(), Map.of(), pid -> {});
                 ServeProcess killed = new ServeProcess(folder, "--postgres", SharedPostgres.url())) {

@@ -11,6 +11,7 @@ import dsqlsim.serve.protocol.PgMessage;
 import dsqlsim.serve.protocol.StartupCodes;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ServedFaultsTest {
@@ -130,6 +131,7 @@ class ServedFaultsTest {
     }
 
     @Test
+    @Tag("long")
     void aRegionServesAgainAfterHealing() {
         try (VirtualCluster served = new VirtualCluster(SCHEMA, "faults=[{at: 1s, region-outage: us-east-2}]")) {
             VirtualClient client = served.connect(1);

@@ -79,6 +79,7 @@ class ServerSafetyTest {
     }
 
     @Test
+    @Tag("long")
     void everyKindOfFaultIsEitherInjectedOrRefused() {
         try (VirtualCluster served = new VirtualCluster("create table t (v text)")) {
             List<String> refused = new ArrayList<>();
@@ -124,7 +125,7 @@ class ServerSafetyTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     @Searched(SearchArea.SAFETY)
     void threePeersGetThreePortsAndBadClientsHoldUpOnlyThemselves() throws Exception {
         try (ServeProcess server = ServeProcess.light(

@@ -129,6 +129,7 @@ class SnapshotTest {
     }
 
     @Test
+    @Tag("long")
     @Searched(SearchArea.SAFETY)
     void afterRandomWorkAResetClusterBehavesAsAFreshOne() throws Exception {
         virtual = new VirtualCluster(template.copy(), true);
@@ -303,6 +304,7 @@ class SnapshotTest {
     }
 
     @Test
+    @Tag("long")
     void anExternalServerRestoresDdlAndLargeObjects() throws Exception {
         try (DatabaseTemplate external =
                 initialized(ScratchDatabase.create(SharedPostgres.address())).toTemplate()) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  * Runs random schedules of open transactions, schema changes and single statements on real PostgreSQL and in the simulator. One
  * session starts in each step. Each must end in the same step on both sides.
  */
-@Tag("slow")
+@Tag("long")
 class TableLockAgainstPostgresTest {
     private static final int STEPS = 8;
 

@@ -193,6 +193,7 @@ class TransactionStateTest {
     }
 
     @Test
+    @Tag("long")
     void eachFunctionAndSystemColumnChangesAsInPostgresOrIsRefused() {
         Set<String> refused = new TreeSet<>();
         SoftAssertions softly = new SoftAssertions();
