@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Jobs on a real cluster of a master and two workers: what is lost on the way never shows. {@code .ci/full spark} runs them. */
+/** Jobs on a real cluster give the same files as local ones, even if a worker or the driver is lost. */
 @Tag("long")
 class SparkClusterTest {
     @TempDir

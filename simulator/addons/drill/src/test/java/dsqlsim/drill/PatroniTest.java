@@ -44,7 +44,7 @@ class PatroniTest {
     private static final double[] LOOP_POSITIONS = {1 / 6.0, 3 / 6.0, 5 / 6.0};
     private static final int SEEDS = 200;
 
-    /** If the model is exact, a drill is still the smallest or the largest among the simulations with this probability. */
+    /** The probability that a drill lies outside the range of the simulations although the model is exact. */
     private static final double OUTLIER_SHARE = 2.0 / (SEEDS + 1);
     /** The seconds of service that a drill sees before its fault, and after it. */
     private static final int HEALTHY_SECONDS = 5;

@@ -50,7 +50,10 @@ class KeptClustersTest {
         }
     }
 
-    /** The names differ only in case, or need escaping. In {@code .ci/full}, a second start finds an outage, a job and a transaction. */
+    /**
+     * The names differ only in case, or need escaping. In {@code .ci/full}, a second start finds an outage, a job and a
+     * transaction.
+     */
     @Test
     @Tag("sampled")
     void aSnapshotBecomesTheInitialStateUnderTheStrictRules() throws Exception {
