@@ -113,6 +113,7 @@ class ConflictsTest {
     }
 
     @Test
+    @Tag("long")
     void theLimitsOfATransactionApply() {
         east.run(DATA);
         east.run("begin; insert into parent select g, g::text from generate_series(3, 3002) g");
