@@ -2,7 +2,11 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.cli.RecoverableSystem.BrokenLink;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.OneSeed;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -11,66 +15,82 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** An imported system passes the loss of a region or of its application if every link of its recovery works, and does not pass if one is broken. */
-@Tag("slow")
-@Tag("campaign")
 class BrokenLinkTest {
     private record CommandOutcome(int status, String output) {}
+
+    private static final int LINKS = BrokenLink.values().length;
 
     @TempDir
     Path folder;
 
     /** The sample is a shared health check. */
-    static LongStream seeds() {
-        long first = (long) Campaign.firstSeed() + RecoverableSystem.BrokenLink.SHARED_CHECK.ordinal();
-        return LongStream.range(first, first + Integer.getInteger("dsqlsim.links", Campaign.size(1, 90, 900)));
+    @Test
+    @Tag("slow")
+    @Searched(SearchArea.VERDICTS)
+    void onlyTheUnbrokenSystemPasses() throws IOException {
+        for (int seed : Campaign.seeds(1)) {
+            check(seed + BrokenLink.SHARED_CHECK.ordinal());
+        }
     }
 
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
-    void onlyTheUnbrokenSystemPasses(long seed) throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    @Tag("long")
+    void everyLinkDecidesARecovery(BrokenLink link) throws IOException {
+        check(link.ordinal());
+    }
+
+    /** The formats alternate between the links, and between the seeds of one link. */
+    private void check(int seed) throws IOException {
         RecoverableSystem system = new RecoverableSystem(seed);
-        Path base = Files.writeString(folder.resolve("base.yaml"), system.scenario());
+        boolean isPlan = (seed % LINKS + seed / LINKS) % 2 == 0;
+        Path base = write("base.yaml", OneSeed.scenario(system.scenario()));
         for (boolean isBroken : List.of(false, true)) {
-            for (List<String> input : inputs(system.resources(isBroken))) {
-                String subject = system + (isBroken ? ", broken, from " : ", unbroken, from ") + input.get(0);
-                Path saved = folder.resolve(input.get(0) + isBroken + ".yaml");
-                CommandOutcome imported = execute("import", input, "--into=" + base, "--save=" + saved);
-                if (isBroken && imported.status() == 2) {
-                    assertThat(imported.output()).as(subject).contains("--value");
-                    assertThat(saved).doesNotExist();
-                    continue;
-                }
-                assertThat(imported.status())
-                        .as(subject + "\n" + imported.output())
-                        .isZero();
-                String scenario = Files.readString(saved);
-                CommandOutcome run = execute("run", List.of(saved.toString()));
-                assertThat(run.status())
-                        .as(subject + "\n" + scenario + run.output())
-                        .isEqualTo(isBroken ? 1 : 0);
-                if (!isBroken) {
-                    assertThat(scenario).as(subject).doesNotContain("open:");
-                }
+            List<String> input = input(system.resources(isBroken), isPlan);
+            String subject = system + (isBroken ? ", broken, from " : ", unbroken, from ") + input;
+            Path saved = folder.resolve(seed + "-" + isBroken + ".yaml");
+            CommandOutcome imported = execute("import", input, "--into=" + base, "--save=" + saved);
+            if (isBroken && imported.status() == 2) {
+                assertThat(imported.output()).as(subject).contains("--value").doesNotContain("no such attribute");
+                assertThat(saved).doesNotExist();
+                continue;
+            }
+            assertThat(imported.status()).as(subject + "\n" + imported.output()).isZero();
+            String scenario = Campaign.input("scenario.yaml", Files.readString(saved));
+            CommandOutcome run = execute("run", List.of(saved.toString()));
+            assertThat(run.status())
+                    .as(subject + "\n" + scenario + run.output())
+                    .isEqualTo(isBroken ? 1 : 0);
+            if (!isBroken) {
+                assertThat(scenario).as(subject).doesNotContain("open:");
             }
         }
     }
 
-    /** Writes the files of both formats, and returns the arguments that import each. */
-    private List<List<String>> inputs(DeclaredResources resources) throws IOException {
-        List<String> templates = new ArrayList<>(List.of("cloudformation"));
-        for (Map.Entry<String, String> each : resources.templates().entrySet()) {
-            templates.add(
-                    Files.writeString(folder.resolve(each.getKey() + ".json"), each.getValue()) + "@" + each.getKey());
+    /** Writes the files of one format, and returns the arguments that import them. */
+    private List<String> input(DeclaredResources resources, boolean isPlan) throws IOException {
+        List<String> arguments = new ArrayList<>();
+        if (isPlan) {
+            arguments.addAll(List.of("terraform", write("plan.json", resources.plan()).toString()));
+        } else {
+            arguments.add("cloudformation");
+            for (Map.Entry<String, String> each : resources.templates().entrySet()) {
+                arguments.add(write(each.getKey() + ".json", each.getValue()) + "@" + each.getKey());
+            }
         }
-        Path plan = Files.writeString(folder.resolve("plan.json"), resources.plan());
-        return List.of(List.of("terraform", plan.toString()), templates);
+        arguments.addAll(resources.options(isPlan));
+        return arguments;
+    }
+
+    private Path write(String name, String text) throws IOException {
+        return Files.writeString(folder.resolve(name), Campaign.input(name, text));
     }
 
     private static CommandOutcome execute(String command, List<String> arguments, String... options) {

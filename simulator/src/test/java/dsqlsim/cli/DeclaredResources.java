@@ -25,6 +25,7 @@ final class DeclaredResources {
         private final String planType;
         private final String templateType;
         private final List<StatedProperty> properties = new ArrayList<>();
+        private final List<String> answers = new ArrayList<>();
 
         private DeclaredResource(String name, String region, String planType, String templateType) {
             this.name = name;
@@ -38,6 +39,12 @@ final class DeclaredResources {
             if (value != null) {
                 properties.add(new StatedProperty(argument, property, value));
             }
+            return this;
+        }
+
+        /** States a fact that no file shows, as {@code ATTRIBUTE=VALUE}. */
+        DeclaredResource answer(String fact) {
+            answers.add(fact);
             return this;
         }
 
@@ -57,6 +64,14 @@ final class DeclaredResources {
         DeclaredResource resource = new DeclaredResource(name + resources.size(), region, planType, templateType);
         resources.add(resource);
         return resource;
+    }
+
+    /** Returns the options that give the answers to an import of the plan, or of the templates. */
+    List<String> options(boolean ofPlan) {
+        return resources.stream()
+                .flatMap(each -> each.answers.stream()
+                        .map(fact -> "--value=" + (ofPlan ? each.address() : each.name + "@" + each.region) + "." + fact))
+                .toList();
     }
 
     String plan() {

@@ -3,6 +3,7 @@ package dsqlsim.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.scenario.OpenFinding;
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -32,7 +33,9 @@ class ImportedApplicationTest {
                 Type: AWS::RDS::DBCluster
                 Properties: {DBClusterIdentifier: !Sub "shop-${AWS::Region}", GlobalClusterIdentifier: shop,
                   Engine: aurora-postgresql, MasterUsername: !If [Home, app, !Ref AWS::NoValue]}
-              Instance: {Type: AWS::RDS::DBInstance, Properties: {DBClusterIdentifier: !Ref Cluster, DBInstanceClass: db.r6g.large}}
+              Instance:
+                Type: AWS::RDS::DBInstance
+                Properties: {DBClusterIdentifier: !Ref Cluster, DBInstanceClass: db.r6g.large, PubliclyAccessible: true}
               Task:
                 Type: AWS::ECS::TaskDefinition
                 Properties:
@@ -61,6 +64,9 @@ class ImportedApplicationTest {
         List<String> arguments = new ArrayList<>(List.of(
                 "cloudformation", Files.writeString(folder.resolve("stack.yaml"), text) + "@eu-west-1,eu-west-2"));
         Stream.of(options).filter(each -> !each.isEmpty()).forEach(arguments::add);
+        if (text.contains("  Record:")) {
+            arguments.add("--value=Record@eu-west-1.probe=deep");
+        }
         return InfrastructureRun.of(arguments.toArray());
     }
 
@@ -81,6 +87,7 @@ class ImportedApplicationTest {
         List<String> arguments = new ArrayList<>(List.of(
                 "run",
                 file.toString(),
+                "--set=" + OneSeed.OVERRIDE,
                 "--set=duration=260s",
                 "--set=workload.0.arrivals=1/s",
                 "--set=objectives={rto: 4m}"));
@@ -101,7 +108,7 @@ class ImportedApplicationTest {
     @CsvSource({
         GLOBAL + ", '', PASS, PASS",
         OWN + ", '', FAIL, PASS",
-        OWN + ", " + FORWARDS + ", PASS, PASS",
+        OWN + ", " + FORWARDS + ", FAIL, PASS",
         FIRST + ", '', PASS, FAIL",
         GLOBAL + ", --value=Service@eu-west-2.size=1, UNKNOWN, UNKNOWN",
         GLOBAL + ", --value=Service@eu-west-2.size=0, FAIL, FAIL"
@@ -120,14 +127,14 @@ class ImportedApplicationTest {
                 "!Sub 'arn:aws:rds:${AWS::Region}:${AWS::AccountId}:cluster:${Cluster}' | assumed regional | ",
                 "!Sub 'postgres://${Hidden}@${Cluster.Endpoint.Address}/shop' | regional | ",
                 "!Sub 'postgres://${Hidden}:{{resolve:ssm:key}}@" + GLOBAL + "?ssl=1' | global | ",
-                "!If [Home, " + OWN + ", !Ref Hidden] | assumed regional | ",
+                "!If [Home, " + OWN + ", !Ref Hidden] | assumed regional | unverified-endpoint",
                 "!If [Home, " + OWN + ", !GetAtt Cluster.ReadEndpoint.Address] | regional | unverified-standby",
                 "!If [Home, " + GLOBAL + ", " + OWN + "] | | unverified-standby",
                 "!If [Home, " + GLOBAL + ", " + FIRST + "] | | fixed-endpoint",
                 OTHER + " | | fixed-endpoint",
                 GLOBAL + "," + OTHER + " | global | ",
-                "!Ref Cluster | | ",
-                "!Ref Hidden | | "
+                "!Ref Cluster | | unverified-endpoint",
+                "!Ref Hidden | | unverified-endpoint"
             })
     void eachFormOfAnEndpointIsSimulatedOrOpen(String host, String setting, String finding) throws IOException {
         InfrastructureRun run = template(naming(host));
@@ -169,7 +176,7 @@ class ImportedApplicationTest {
                 .containsExactlyElementsOf(Stream.ofNullable(endpoint)
                         .map(each -> "aurora-global.endpoint: " + each)
                         .toList());
-        assertThat(open(run)).isEmpty();
+        assertThat(open(run)).isEqualTo(endpoint == null ? List.of("unverified-endpoint") : List.of());
     }
 
     @Test
@@ -179,10 +186,10 @@ class ImportedApplicationTest {
     }
 
     @Test
-    void aHiddenEndpointIsAStatedAssumptionThatAnOptionReplaces() throws IOException {
+    void aHiddenEndpointIsAFindingThatAnOptionAnswers() throws IOException {
         String hidden = naming("!Ref Hidden");
-        assertThat(template(hidden).scenario().caveats())
-                .anyMatch(each -> each.contains("Task@eu-west-2.endpoint=global|REGION"));
+        assertThat(template(hidden).scenario().imported().open())
+                .anyMatch(each -> each.message().contains("Task@eu-west-2.endpoint=global|REGION"));
         assertThat(template(hidden, "--value=Task@eu-west-2.endpoint=eu-west-1").text())
                 .contains("routing: {home: eu-west-1}");
         assertThat(template(hidden, "--value=Task@eu-west-2.endpoint=mars").refusal())

@@ -127,8 +127,9 @@ class ImportedWeaknessesTest {
     }
 
     @Test
-    void anUnknownCapacityIsACaveat() throws IOException {
-        assertThat(application("HTTPS", "").text()).contains("set application.capacity");
+    void anUnknownCapacityIsAFinding() throws IOException {
+        assertThat(application("HTTPS", "").messages())
+                .containsPattern("unverified-standby.*does not read the size.*aws_ecs_service.b.capacity=PERCENT");
     }
 
     @Test

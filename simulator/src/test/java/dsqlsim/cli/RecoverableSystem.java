@@ -31,6 +31,7 @@ final class RecoverableSystem {
 
     /** The endpoint that the application of an unbroken system names. */
     enum WorkingEndpoint {
+        /** The files hide the endpoint, and the user states it. */
         HIDDEN,
         OWN,
         /** DSQL has no global endpoint, so its application names the own one. */
@@ -84,7 +85,15 @@ final class RecoverableSystem {
         ALARM_ON_PERCENTILE(RecordSignal.ALARM),
         ALARM_ON_METRIC_MATH(RecordSignal.ALARM),
         ALARM_ON_WALL_CLOCK(RecordSignal.ALARM),
-        WRITES_BESIDE_OWN_READER;
+        WRITES_BESIDE_OWN_READER,
+        UNSTATED_ENDPOINT,
+        /** Only the application stops, and its standby cannot reach the primary's private instances. */
+        UNLINKED_NETWORKS(RecordSignal.TARGET_HEALTH),
+        /** Only the application stops, and its standby needs write forwarding. */
+        FORWARDS_FROM_CLUSTER_ENDPOINT(RecordSignal.TARGET_HEALTH),
+        FORWARDS_FROM_PROXY(RecordSignal.TARGET_HEALTH),
+        STANDBY_OF_UNKNOWN_SIZE(RecordSignal.TARGET_HEALTH, RecordSignal.TARGET_HEALTH_AND_BLIND_CHECK),
+        UNREADABLE_PARAMETER_GROUP;
 
         private final ImmutableList<RecordSignal> signals;
 
@@ -111,6 +120,7 @@ final class RecoverableSystem {
     private final int ttl;
     private final WorkingEndpoint endpoint;
     private final boolean namesLiterally;
+    private final boolean isPublic;
 
     private final List<DeclaredResource> clusters = new ArrayList<>();
     private DeclaredResource global;
@@ -128,7 +138,11 @@ final class RecoverableSystem {
                     SMALL_SECONDARY,
                     STANDBY_NAMES_READER,
                     STANDBY_NAMES_SECONDARY,
-                    WRITES_BESIDE_OWN_READER -> false;
+                    WRITES_BESIDE_OWN_READER,
+                    UNLINKED_NETWORKS,
+                    FORWARDS_FROM_CLUSTER_ENDPOINT,
+                    FORWARDS_FROM_PROXY,
+                    UNREADABLE_PARAMETER_GROUP -> false;
             default -> random.nextBoolean();
         };
         signal = pick(random, link.signals);
@@ -142,10 +156,15 @@ final class RecoverableSystem {
         ttl = pick(random, List.of(5, 30, 60));
         endpoint = stopsOnlyApplication() ? WorkingEndpoint.GLOBAL : pick(random, List.of(WorkingEndpoint.values()));
         namesLiterally = random.nextBoolean();
+        isPublic = random.nextBoolean();
     }
 
     private boolean stopsOnlyApplication() {
-        return link == BrokenLink.STANDBY_NAMES_SECONDARY;
+        return link == BrokenLink.STANDBY_NAMES_SECONDARY || link == BrokenLink.UNLINKED_NETWORKS || forwards();
+    }
+
+    private boolean forwards() {
+        return link == BrokenLink.FORWARDS_FROM_CLUSTER_ENDPOINT || link == BrokenLink.FORWARDS_FROM_PROXY;
     }
 
     private static <T> T pick(Random random, List<T> choices) {
@@ -250,12 +269,21 @@ final class RecoverableSystem {
                 .set("engine", "Engine", "aurora-postgresql")
                 .set("engine_version", "EngineVersion", version)
                 .set("global_cluster_identifier", "GlobalClusterIdentifier", "shop")
-                .set("master_username", "MasterUsername", side == 0 ? "app" : null);
+                .set("master_username", "MasterUsername", side == 0 ? "app" : null)
+                .set("enable_global_write_forwarding", "EnableGlobalWriteForwarding", side == 1 && forwards())
+                .set(
+                        "db_cluster_parameter_group_name",
+                        "DBClusterParameterGroupName",
+                        has(BrokenLink.UNREADABLE_PARAMETER_GROUP) ? "elsewhere" : null);
+        if (side == 0 && !isPublic && !has(BrokenLink.UNLINKED_NETWORKS)) {
+            cluster.answer("linked=true");
+        }
         clusters.add(cluster);
         String size = side == 1 && has(BrokenLink.SMALL_SECONDARY) ? "db.r6g.large" : "db.r6g.2xlarge";
         files.add("Instance", regions.get(side), "aws_rds_cluster_instance", "AWS::RDS::DBInstance")
                 .set("cluster_identifier", "DBClusterIdentifier", cluster.get("id", ""))
-                .set("instance_class", "DBInstanceClass", size);
+                .set("instance_class", "DBInstanceClass", size)
+                .set("publicly_accessible", "PubliclyAccessible", isPublic && !has(BrokenLink.UNLINKED_NETWORKS));
     }
 
     /** Declares the application of a region, and returns the host that its record leads to. */
@@ -264,8 +292,9 @@ final class RecoverableSystem {
         boolean hasTasks = target == RecordTarget.BALANCER && !has(BrokenLink.TARGET_HEALTH_OF_API);
         Map<String, Object> variables = variables(side);
         if (!hasTasks) {
-            files.add("Function", region, "aws_lambda_function", "AWS::Lambda::Function")
+            DeclaredResource function = files.add("Function", region, "aws_lambda_function", "AWS::Lambda::Function")
                     .set("environment.variables", "Environment.Variables", variables);
+            stateHiddenEndpoint(function, variables, region);
         }
         if (target == RecordTarget.DATABASE) {
             return "db." + region + ".example.com";
@@ -292,13 +321,15 @@ final class RecoverableSystem {
                             "",
                             isKnown ? new ObjectMapper().writeValueAsString(containers) : containers)
                     .set("", "ContainerDefinitions", containers);
+            stateHiddenEndpoint(task, variables, region);
             int standbyTasks = has(BrokenLink.STANDBY_WITH_FEWER_INSTANCES) ? 2 : 3;
+            int tasks = side == 0 ? 3 : has(BrokenLink.STANDBY_WITHOUT_INSTANCES) ? 0 : standbyTasks;
             files.add("Service", region, "aws_ecs_service", "AWS::ECS::Service")
                     .set("task_definition", "TaskDefinition", task.get("arn", ""))
                     .set(
                             "desired_count",
                             "DesiredCount",
-                            side == 0 ? 3 : has(BrokenLink.STANDBY_WITHOUT_INSTANCES) ? 0 : standbyTasks);
+                            side == 1 && has(BrokenLink.STANDBY_OF_UNKNOWN_SIZE) ? null : tasks);
         }
         boolean isInternal = side == 1 && has(BrokenLink.INTERNAL_STANDBY);
         return files.add("Balancer", region, "aws_lb", "AWS::ElasticLoadBalancingV2::LoadBalancer")
@@ -307,8 +338,26 @@ final class RecoverableSystem {
                 .get("dns_name", "DNSName");
     }
 
+    private void stateHiddenEndpoint(DeclaredResource user, Map<String, Object> variables, String region) {
+        if (variables.containsValue("") && !has(BrokenLink.UNSTATED_ENDPOINT)) {
+            user.answer("endpoint=" + (isDsql ? region : "global"));
+        }
+    }
+
     /** Returns the environment of a region's application. */
     private Map<String, Object> variables(int side) {
+        if (has(BrokenLink.UNSTATED_ENDPOINT)) {
+            return Map.of("HOST", "");
+        }
+        if (side == 1 && has(BrokenLink.FORWARDS_FROM_PROXY)) {
+            return Map.of(
+                    "HOST",
+                    files.add("Proxy", regions.get(1), "aws_db_proxy", "AWS::RDS::DBProxy")
+                            .get("endpoint", "Endpoint"));
+        }
+        if (forwards()) {
+            return Map.of("HOST", side == 1 && broken.isEmpty() ? reader(1) : writer(side));
+        }
         if (has(BrokenLink.PARAMETER_NAMES_FIRST_CLUSTER)) {
             return Map.of(
                     "HOST_PARAMETER",
@@ -471,6 +520,9 @@ final class RecoverableSystem {
                         "SetIdentifier",
                         side == 0 || has(BrokenLink.REPEATED_SET_IDENTIFIER) ? "first" : "second")
                 .set("health_check_id", "HealthCheckId", check);
+        if (side == 0 && broken.isEmpty() && target != RecordTarget.DATABASE) {
+            record.answer("probe=deep"); // The generated faults do not depend on it.
+        }
         switch (policy) {
             case "failover" ->
                 record.set("failover_routing_policy.type", "Failover", side == 0 ? "PRIMARY" : "SECONDARY");

@@ -67,7 +67,7 @@ aurora-global.endpoint:
   keys: "aurora-global.endpoint"
   if: global
   cause: Clients keep writing to the old region's endpoint
-  setting: "The connection string: the writer endpoint of the global cluster"
+  setting: "The connection string: the writer endpoint of the global cluster, with VPC peering or a transit gateway between the regions"
 
 asynchronous-replication:
   keys: "aurora-global.db-rpo(-in)?"

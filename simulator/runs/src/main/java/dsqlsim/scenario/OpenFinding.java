@@ -12,6 +12,9 @@ import java.util.stream.Stream;
  * @param affects the runs whose real outcome it can worsen
  */
 public record OpenFinding(String finding, AffectedRuns affects, String message) {
+    /** The start of the id of each fault that an import makes of an FIS action. */
+    public static final String EXPERIMENT_PREFIX = "fis-";
+
     /** The runs that depend on a part of the system. */
     public enum AffectedRuns {
         ALL,
@@ -19,6 +22,8 @@ public record OpenFinding(String finding, AffectedRuns affects, String message) 
         TRAFFIC_SWITCH,
         /** Traffic moves, and a fault is less than the outage of a region. */
         PARTIAL_OUTAGE,
+        /** A failure of the database alone moves users to another region. */
+        DATABASE_OUTAGE,
         /** A failed health check passes again. */
         PASSED_CHECK,
         /** An alarm starts an action. */
@@ -27,6 +32,14 @@ public record OpenFinding(String finding, AffectedRuns affects, String message) 
         FAILOVER,
         /** Another region becomes the primary. */
         REGION_FAILOVER,
+        /** Users or the primary move to another region, or a workload runs outside Aurora's primary region. */
+        OTHER_REGION,
+        /** The same on Aurora, unless the application and the primary leave a lost region together. */
+        CROSS_REGION,
+        /** The same as {@link #CROSS_REGION}, if secondaries forward writes. */
+        FORWARDING,
+        /** A fault comes from an imported FIS experiment. */
+        EXPERIMENT,
         /** A fault hits a zone. */
         ZONE,
         /** A backup is restored. */

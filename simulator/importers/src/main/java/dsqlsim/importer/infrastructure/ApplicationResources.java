@@ -20,6 +20,11 @@ final class ApplicationResources {
             "aws_(a?lb|api_gateway_rest_api|apigatewayv2_api|ecs_service|autoscaling_group)|AWS::(ElasticLoadBalancingV2::LoadBalancer"
                     + "|ApiGateway::RestApi|ApiGatewayV2::Api|ECS::Service|AutoScaling::AutoScalingGroup)");
 
+    /** Resource types that can run an application whose configuration the import does not read. */
+    private static final Pattern MACHINE_TYPES = Pattern.compile(
+            "aws_(instance|eks_cluster|apprunner_service|elastic_beanstalk_environment)"
+                    + "|AWS::(EC2::Instance|EKS::Cluster|AppRunner::Service|ElasticBeanstalk::Environment)");
+
     private static final Pattern HOST_NAMES = Pattern.compile("(?i).*\\.(elb|execute-api)\\..*amazonaws\\.com\\.?");
 
     /** The parts that carry a request to the application. A standby needs each one that the home region has. */
@@ -53,8 +58,12 @@ final class ApplicationResources {
                 .toList();
     }
 
-    private static boolean isHost(CloudResource resource) {
+    static boolean isHost(CloudResource resource) {
         return HOST_TYPES.matcher(resource.declaration().type()).matches();
+    }
+
+    static boolean isMachine(CloudResource resource) {
+        return MACHINE_TYPES.matcher(resource.declaration().type()).matches();
     }
 
     /** Looks for the switch. DNS records take precedence over an accelerator. */
@@ -70,6 +79,9 @@ final class ApplicationResources {
         sketch.routing.filter(this::leadsToApplication).ifPresent(this::byDns);
         if (sketch.routing.isEmpty()) {
             byAccelerator();
+        }
+        if (source != null && source.get("probe").isPresent()) {
+            shallow |= source.get("probe").word("deep", "shallow").equals("shallow");
         }
         for (CloudResource each : sketch.inventory.all(ResourceKind.ACCELERATOR_GROUP)) {
             if (sketch.inventory.fateOf(each) == ResourceFate.IRRELEVANT) {
@@ -143,7 +155,10 @@ final class ApplicationResources {
         groups.forEach(each -> sketch.approximate(
                 each,
                 "its check options do not apply to a load balancer, so the accelerator's delay is assumed; for other endpoints, set application.accelerator-delay to "
-                        + interval(each) * threshold(each) + "s"));
+                        + interval(each) * threshold(each) + "s",
+                hasBalancer(regionOf(each)),
+                FindingKind.UNVERIFIED_ROUTING,
+                "the kind of its endpoints"));
     }
 
     private static String regionOf(CloudResource group) {
@@ -163,13 +178,29 @@ final class ApplicationResources {
 
     /** Returns the key {@code application} for a workload in a region, or nothing if the files do not show it. */
     Optional<YamlMap> of(String home) {
+        if (instances(home).equals(Optional.of(1))) {
+            sketch.report(
+                    FindingKind.ONE_ZONE,
+                    groupsIn(home).getFirst(),
+                    "the application has one instance, but is simulated in every zone. Check how fast it is replaced");
+        }
         if (!regions.contains(home)) {
             return onlyIn(home).map(each -> imported(each).put("standby", "none"));
         }
         String standby =
                 regions.stream().filter(each -> !each.equals(home)).findFirst().orElseThrow();
         if (regions.size() > 2) {
-            sketch.caveats.add("the users of " + home + " are assumed to move to " + standby);
+            sketch.report(
+                    FindingKind.UNVERIFIED_STANDBY,
+                    source,
+                    "the users of " + home + " are assumed to move to " + standby + ". Check the other regions too");
+        }
+        if (!shallow && !operated.contains(home) && !source.get("probe").isPresent()) {
+            sketch.report(
+                    FindingKind.UNVERIFIED_PROBE,
+                    source,
+                    "the import does not read the application's health check page. Check that it fails if only the database is down ("
+                            + source.get("probe").flag("deep|shallow") + " states it)");
         }
         return Optional.of(imported(source)
                 .put("standby", standby)
@@ -219,19 +250,27 @@ final class ApplicationResources {
             return Optional.of("0%");
         }
         String assumption = standby + " is assumed to serve all users of " + home + " at once";
-        if (atHome.isEmpty() || atStandby.isEmpty()) {
+        boolean isSized = atHome.isPresent() && atStandby.isPresent();
+        if (groups.isEmpty()) {
             sketch.caveats.add("the files do not show the size of the application, so " + assumption
                     + "; set application.capacity");
-        } else if (atStandby.get() < atHome.get() || emptyGroups(standby) > emptyGroups(home)) {
+        } else if (!isSized || atStandby.get() < atHome.get() || emptyGroups(standby) > emptyGroups(home)) {
             sketch.report(
                     FindingKind.UNVERIFIED_STANDBY,
                     groups.getFirst(),
-                    assumption + ", although it has fewer instances. The files do not show how busy they are ("
+                    assumption
+                            + (isSized
+                                    ? ", although it has fewer instances. The files do not show how busy they are ("
+                                    : ", but the import does not read the size of the application (")
                             + groups.getFirst().get("capacity").flag("PERCENT") + " states the share that it serves)");
         } else {
             groups.forEach(each -> sketch.approximate(each, assumption + ", because it has as many instances"));
         }
         return Optional.empty();
+    }
+
+    private boolean hasBalancer(String region) {
+        return sketch.inventory.all(ResourceKind.LOAD_BALANCER).stream().anyMatch(each -> each.mayBeIn(region));
     }
 
     private long emptyGroups(String region) {
@@ -254,7 +293,9 @@ final class ApplicationResources {
                         .toList())
                 .filter(each -> !each.isEmpty()) // A scaling group beside a service holds the hosts of its containers.
                 .findFirst()
-                .orElse(List.of());
+                .orElseGet(() -> ResourceLinks.in(region, sketch.inventory.all()).stream()
+                        .filter(each -> isMachine(each) && hasBalancer(region))
+                        .toList());
     }
 
     /** Returns the number of the application's instances in a region, if the files show it. */

@@ -139,7 +139,10 @@ final class AuroraClusters {
                     "the files hold no other cluster of its global database, so one region is simulated");
         } else if (members.size() == 1
                 && primary.get("replication_source_identifier").isPresent()) {
-            sketch.approximate(primary, "the cluster is a read replica, but is simulated as a database of its own");
+            sketch.report(
+                    FindingKind.READ_REPLICA,
+                    primary,
+                    "the cluster is a read replica, but is simulated with a writer. Check that it has been promoted");
         }
         if (!primary.get("engine")
                 .word("aurora-postgresql", "aurora-mysql", "aurora")

@@ -69,6 +69,9 @@ final class AuroraSettings {
                             each, "the application names the database itself, so its RDS Proxy is not simulated"));
         } else {
             proxy();
+            if (!proxyTargets(primary).isEmpty()) {
+                links.checkProxy(primary.region());
+            }
         }
     }
 
@@ -95,7 +98,7 @@ final class AuroraSettings {
                             each, Integer.parseInt(version.group(1)), Integer.parseInt(version.group(2))))
                     .findFirst()
                     .ifPresent(each -> sketch.set("aurora.reader-restart", each, primary));
-        } else if (stated.isPresent()) {
+        } else if (stated.isPresent() && !sketch.isMysql()) {
             sketch.approximate(
                     primary, "the files show no minor version of PostgreSQL; an old one needs aurora.reader-restart");
         }
@@ -138,10 +141,7 @@ final class AuroraSettings {
         if (groups.isEmpty()
                 && name.isPresent()
                 && !name.comparable().orElse("").startsWith("default.")) {
-            sketch.approximate(
-                    cluster,
-                    "the files do not identify the parameter group of " + cluster.address()
-                            + ", so its parameters were not checked");
+            StatedConnections.reportGroup(sketch, cluster, name);
         }
     }
 
@@ -196,7 +196,12 @@ final class AuroraSettings {
         sketch.set("aurora-global.headless", headless ? "on" : "off", secondaries.get(0));
         for (CloudResource each : secondaries) {
             int own = instanceCount(each);
-            if (!headless && own != 1) {
+            if (!headless && own == 0) {
+                sketch.report(
+                        FindingKind.SMALL_SECONDARY,
+                        each,
+                        "the cluster has no instance, but one is simulated. Check that no failover goes there");
+            } else if (own > 1) {
                 sketch.approximate(
                         each,
                         "the number of instances in " + each.region() + " is " + own
@@ -225,12 +230,18 @@ final class AuroraSettings {
                         each);
                 if (mode.isEmpty()) {
                     sketch.approximate(
-                            each, "write forwarding uses session consistency, the default of Aurora PostgreSQL");
+                            each,
+                            sketch.isMysql()
+                                    ? "write forwarding is assumed to use session consistency"
+                                    : "write forwarding uses session consistency, the default of Aurora PostgreSQL");
                 }
             } else if (secondaries.stream()
                     .anyMatch(
                             other -> other.get("enable_global_write_forwarding").isOn())) {
-                sketch.approximate(each, each.region() + " forwards no writes, but all simulated secondary regions do");
+                sketch.report(
+                        FindingKind.NO_FORWARDING,
+                        each,
+                        each.region() + " forwards no writes, but all simulated secondaries do. Check that none are sent");
             }
         }
     }

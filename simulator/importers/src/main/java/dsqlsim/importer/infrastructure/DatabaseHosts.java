@@ -1,5 +1,6 @@
 package dsqlsim.importer.infrastructure;
 
+import com.google.common.collect.Streams;
 import dsqlsim.importer.infrastructure.AttributeValue.AbsentValue;
 import dsqlsim.importer.infrastructure.AttributeValue.ListValue;
 import dsqlsim.importer.infrastructure.AttributeValue.MapValue;
@@ -65,10 +66,13 @@ record DatabaseHosts(SystemSketch sketch) {
     List<NamedEndpoint> usedBy(CloudResource user) {
         ResourceAttribute stated = user.get("endpoint");
         if (stated.isPresent()) {
-            boolean isGlobal = !sketch.database.isDsql() && sketch.endpoints().size() > 1;
-            String[] choices = Stream.concat(Stream.of(GLOBAL).filter(_ -> isGlobal), sketch.endpoints().stream())
-                    .toArray(String[]::new);
-            return List.of(new NamedEndpoint(user, EndpointForm.WRITER, stated.word(choices), false));
+            String word = stated.word(choices().toArray(String[]::new));
+            return List.of(
+                    switch (word) {
+                        case "reader" -> new NamedEndpoint(user, EndpointForm.READER, regionOf(user), false);
+                        case "proxy" -> new NamedEndpoint(user, EndpointForm.PROXY, regionOf(user), false);
+                        default -> new NamedEndpoint(user, EndpointForm.WRITER, word, false);
+                    });
         }
         List<ValueParts> values = partsOf(user.get("environment").value()).toList();
         List<NamedEndpoint> named = Stream.concat(
@@ -89,6 +93,27 @@ record DatabaseHosts(SystemSketch sketch) {
         return named.stream()
                 .filter(each -> each.rank() == named.getFirst().rank())
                 .toList();
+    }
+
+    /** Returns the endpoints that {@code --value} can state. A reader endpoint and a proxy are those of the user's region. */
+    private Stream<String> choices() {
+        boolean isAurora = !sketch.database.isDsql();
+        return Streams.concat(
+                Stream.of(GLOBAL).filter(_ -> isAurora && sketch.endpoints().size() > 1),
+                sketch.endpoints().stream(),
+                Stream.of("reader", "proxy").filter(_ -> isAurora));
+    }
+
+    /** Returns the endpoints to which a DNS record leads. */
+    Stream<NamedEndpoint> behind(CloudResource record) {
+        return EndpointHosts.targetsOf(record)
+                .flatMap(each -> partsOf(each.value()))
+                .flatMap(each -> endpointsIn(each, record, true));
+    }
+
+    /** Returns true if the environment of a task or a function names a DNS record. */
+    static boolean uses(CloudResource user, CloudResource record) {
+        return partsOf(user.get("environment").value()).anyMatch(each -> names(each, record));
     }
 
     private static Stream<ValueParts> partsOf(AttributeValue value) {

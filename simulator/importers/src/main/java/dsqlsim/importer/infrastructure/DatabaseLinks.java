@@ -1,6 +1,7 @@
 package dsqlsim.importer.infrastructure;
 
 import static dsqlsim.importer.infrastructure.DatabaseHosts.GLOBAL;
+import static dsqlsim.importer.infrastructure.ScenarioMerge.SOURCE_NOTE;
 
 import dsqlsim.importer.infrastructure.DatabaseHosts.EndpointForm;
 import dsqlsim.importer.infrastructure.DatabaseHosts.NamedEndpoint;
@@ -12,13 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides through which endpoint the application of each region writes. A link that the model cannot express is an open finding. */
 final class DatabaseLinks {
     private static final String SETTING = "aurora-global.endpoint";
+    private static final String FORWARDING = "aurora-global.write-forwarding";
 
     private final SystemSketch sketch;
+    private final RegionNetwork network;
 
     /** The tasks and functions that serve each region's users. */
     private final Map<String, List<CloudResource>> users = new LinkedHashMap<>();
@@ -29,8 +33,12 @@ final class DatabaseLinks {
     /** The tasks and functions that can also be tools, because the files do not show that they serve users. */
     private final Set<CloudResource> unproven = new LinkedHashSet<>();
 
+    /** The users whose configuration names no endpoint. */
+    private final Set<CloudResource> hidden = new LinkedHashSet<>();
+
     DatabaseLinks(SystemSketch sketch) {
         this.sketch = sketch;
+        network = new RegionNetwork(sketch);
     }
 
     /** Reads the links of all regions. */
@@ -41,6 +49,9 @@ final class DatabaseLinks {
             List<NamedEndpoint> named = users.get(region).stream()
                     .flatMap(each -> ownPeer(hosts.usedBy(each), region).stream())
                     .toList();
+            users.get(region).stream()
+                    .filter(each -> hosts.usedBy(each).isEmpty() && (named.isEmpty() || !unproven.contains(each)))
+                    .forEach(hidden::add);
             // A service that only reads does not show where the others write.
             List<NamedEndpoint> writers = named.stream()
                     .filter(each -> each.form() != EndpointForm.READER)
@@ -49,6 +60,7 @@ final class DatabaseLinks {
             links.get(region)
                     .forEach(each -> sketch.exact(each.user(), "the endpoint of the application in " + region));
         }
+        network.isLinked(); // The merge reads the statement too late for --value.
         List<CloudResource> instances = sketch.database.isDsql()
                 ? List.of()
                 : AuroraSettings.instancesOf(sketch.firstCluster(), sketch.inventory);
@@ -91,13 +103,24 @@ final class DatabaseLinks {
                 .toList();
         List<CloudResource> serving =
                 Stream.concat(tasks.stream(), served.stream()).distinct().toList();
+        List<CloudResource> near = ResourceLinks.in(region, sketch.inventory.all());
+        // Machines hold the containers of a service. Beside functions, they serve users only behind a load balancer.
+        boolean machinesServe = services.isEmpty()
+                && (served.isEmpty() || !in(region, ResourceKind.LOAD_BALANCER).isEmpty());
+        Stream<CloudResource> machines = (groups.isEmpty()
+                        ? near.stream().filter(ApplicationResources::isMachine)
+                        : groups.stream())
+                .filter(_ -> machinesServe);
         if (!serving.isEmpty() || !groups.isEmpty()) {
-            return serving.isEmpty() ? groups : serving;
+            return Stream.concat(serving.stream(), machines).toList();
         }
         List<CloudResource> all = Stream.concat(in(region, ResourceKind.TASK).stream(), functions.stream())
                 .toList();
         all.stream().filter(each -> !each.get("endpoint").isPresent()).forEach(unproven::add);
-        return all;
+        List<CloudResource> possible = Stream.concat(all.stream(), machines).toList();
+        return possible.isEmpty()
+                ? near.stream().filter(ApplicationResources::isHost).limit(1).toList()
+                : possible;
     }
 
     private static boolean hasApiEvent(CloudResource function) {
@@ -131,6 +154,46 @@ final class DatabaseLinks {
                         .allMatch(each -> each.form() == EndpointForm.WRITER || each.form() == EndpointForm.INSTANCE);
     }
 
+    /** Reports an application that is simulated behind RDS Proxy, although it is not known to use one. */
+    void checkProxy(String region) {
+        if (linkOf(region).stream().noneMatch(each -> each.form() == EndpointForm.PROXY)) {
+            users.getOrDefault(region, List.of()).stream()
+                    .limit(1)
+                    .forEach(each -> sketch.report(
+                            FindingKind.UNVERIFIED_PROXY,
+                            each,
+                            "the import does not read that it uses RDS Proxy, which is simulated ("
+                                    + each.get("endpoint").flag("proxy|" + region) + " states its endpoint)"));
+        }
+    }
+
+    /** A secondary forwards writes only from its reader endpoint. If no application can name one, nothing is forwarded. */
+    void checkForwarding() {
+        if (!forwards()) {
+            return;
+        }
+        List<String> secondaries = sketch.endpoints().stream().skip(1).toList();
+        Stream<NamedEndpoint> routed = sketch.routing.stream()
+                .flatMap(each -> each.records().stream())
+                .flatMap(new DatabaseHosts(sketch)::behind);
+        String message = "it does not name the reader endpoint, but a secondary forwards writes only from that one."
+                + " Check that it writes only after its region has become the primary";
+        Stream.concat(secondaries.stream().flatMap(each -> linkOf(each).stream()), routed)
+                .filter(each -> each.form() != EndpointForm.READER && secondaries.contains(each.region()))
+                .forEach(each -> sketch.report(FindingKind.NO_FORWARDING, each.user(), message));
+        if (secondaries.stream().noneMatch(this::mayUseReader)) {
+            sketch.settings.remove(FORWARDING);
+            sketch.caveats.add("write forwarding is not simulated, because no application writes to a reader endpoint");
+        }
+    }
+
+    private boolean mayUseReader(String region) {
+        return linkOf(region).isEmpty()
+                || users.get(region).stream().anyMatch(hidden::contains)
+                || linkOf(region).stream()
+                        .anyMatch(each -> each.form() == EndpointForm.READER || each.form() == EndpointForm.CLUSTER);
+    }
+
     /** Returns true if requests are known to depend on an endpoint until the next deployment. Only then can it fail a run. */
     private boolean isFixed(NamedEndpoint link) {
         return !link.isUncertain() && !unproven.contains(link.user());
@@ -144,9 +207,10 @@ final class DatabaseLinks {
      * Translates the links of a workload.
      *
      * @param routing its routing, without a home from an earlier import
+     * @param stated the value that the user's scenario gives to {@code aurora-global.endpoint}
      * @return the endpoint whose region the routing must state as its home
      */
-    Optional<NamedEndpoint> translate(String home, YamlMap workload, YamlMap routing) {
+    Optional<NamedEndpoint> translate(String home, YamlMap workload, YamlMap routing, Optional<String> stated) {
         if (sketch.endpoints().size() == 1) {
             return Optional.empty();
         }
@@ -162,11 +226,20 @@ final class DatabaseLinks {
                 .toList();
         List<String> known =
                 regions.stream().filter(each -> !linkOf(each).isEmpty()).toList();
-        if (!byDns) {
-            regions.stream().filter(each -> !known.contains(each)).forEach(each -> stateAssumption(each, known));
-        }
         List<NamedEndpoint> named =
                 known.stream().flatMap(each -> linkOf(each).stream()).toList();
+        boolean isImported = workload.get("application") instanceof YamlMap own && own.hasNote(SOURCE_NOTE);
+        boolean hasApplication = isImported || regions.stream().anyMatch(this::hasUsers);
+        // The value 'regional' does not say whether the application names the reader endpoint.
+        if (sketch.database.isDsql()
+                || stated.filter(each -> each.equals(GLOBAL) || !forwards()).isEmpty()) {
+            reportHidden(regions, hasApplication, byDns);
+        }
+        boolean leavesRegion = known.stream().anyMatch(each -> !usesOwnCluster(each))
+                || (named.isEmpty() && (byDns || stated.orElse(GLOBAL).equals(GLOBAL)));
+        if (hasApplication && leavesRegion) {
+            network.check(named, isImported ? regions.size() > 1 : sketch.endpoints().stream().allMatch(this::hasUsers));
+        }
         if (named.isEmpty()) {
             return Optional.empty();
         }
@@ -207,26 +280,43 @@ final class DatabaseLinks {
     }
 
     private boolean forwards() {
-        SketchedSetting mode = sketch.settings.get("aurora-global.write-forwarding");
+        SketchedSetting mode = sketch.settings.get(FORWARDING);
         return mode != null && !mode.value().equals("off");
     }
 
-    private void stateAssumption(String region, List<String> known) {
-        String assumed = sketch.database.isDsql() ? "that of its own region" : "the one that " + SETTING + " gives";
-        users.get(region).stream()
-                .findFirst()
-                .ifPresentOrElse(
-                        each -> sketch.caveats.add("the files do not show the database endpoint of the application in "
-                                + region + ", so it is assumed to use "
-                                + (known.isEmpty() ? assumed : "the same kind as in " + known.getFirst()) + " ("
-                                + flag(each) + " states it)"),
-                        () -> {
-                            if (known.isEmpty() && !sketch.database.isDsql()) {
-                                sketch.caveats.add("the files do not show the database endpoint of the application, so"
-                                        + " it is assumed to use the global writer endpoint, unless " + SETTING
-                                        + " says otherwise");
-                            }
-                        });
+    private boolean hasUsers(String region) {
+        return !users.get(region).isEmpty();
+    }
+
+    /** Reports each application whose endpoint is unknown. Files that have only a database get a caveat. */
+    private void reportHidden(List<String> regions, boolean hasApplication, boolean byDns) {
+        String subject = "the import does not read the database endpoint of the application";
+        List<CloudResource> records = byDns && sketch.routing.isPresent()
+                ? sketch.routing.get().records()
+                : List.of();
+        for (String region : regions) {
+            List<CloudResource> unknown = users.get(region).stream()
+                    .filter(hidden::contains)
+                    .filter(each -> records.stream().noneMatch(record -> DatabaseHosts.uses(each, record)))
+                    .toList();
+            if (!unknown.isEmpty()) {
+                sketch.report(
+                        FindingKind.UNVERIFIED_ENDPOINT,
+                        unknown.getFirst(),
+                        subject + " in " + region + ", such as one in user data. State it with "
+                                + unknown.stream().map(this::flag).collect(Collectors.joining(" ")));
+            }
+        }
+        if (regions.stream().anyMatch(this::hasUsers)) {
+            return;
+        }
+        if (hasApplication) {
+            String step = sketch.database.isDsql() ? "Check that it uses its own region's" : "State " + SETTING;
+            sketch.report(FindingKind.UNVERIFIED_ENDPOINT, sketch.firstCluster(), subject + ". " + step);
+        } else if (!byDns && !sketch.database.isDsql()) {
+            sketch.caveats.add(subject + ", so it is assumed to use the global writer endpoint, unless " + SETTING
+                    + " says otherwise. Private instances then need a network link between the regions");
+        }
     }
 
     /** A promoted cluster takes writes at its writer endpoint. An application that forwards through the reader endpoint must change it. */
@@ -237,15 +327,11 @@ final class DatabaseLinks {
                     FindingKind.UNVERIFIED_STANDBY,
                     link,
                     "it names only a reader endpoint. Check that it can write after a failover to " + region);
-        } else if (link.form() != EndpointForm.READER && forwards()) {
+        } else if (link.form() == EndpointForm.CLUSTER && forwards()) {
+            // A cluster's ARN stays valid after a promotion.
             sketch.fallbacks.put(
                     "aurora-global.repoint",
                     new SketchedSetting("0s", link.user().address()));
-            sketch.approximate(
-                    link.user(),
-                    "the cluster in " + region + " is assumed to forward the writes of "
-                            + link.user().address()
-                            + ", although AWS documents forwarding only for the reader endpoint");
         }
     }
 
@@ -278,6 +364,11 @@ final class DatabaseLinks {
                     continue;
                 }
                 boolean isAway = !each.region().equals(home);
+                boolean isReadOnly = !sketch.database.isDsql()
+                        && !each.region().equals(sketch.endpoints().getFirst());
+                if (isReadOnly && !isAway && !forwards()) {
+                    report(FindingKind.UNVERIFIED_ENDPOINT, each, "it names a secondary, but its writes are simulated");
+                }
                 if (!sketch.database.isDsql() && (!isAway || !each.region().equals(region))) {
                     report(FindingKind.FIXED_ENDPOINT, each, subject + "a change of the primary region");
                 }
@@ -294,6 +385,6 @@ final class DatabaseLinks {
 
     private String flag(CloudResource user) {
         boolean isGlobal = !sketch.database.isDsql() && sketch.endpoints().size() > 1;
-        return user.get("endpoint").flag(isGlobal ? GLOBAL + "|REGION" : "REGION");
+        return user.get("endpoint").flag(isGlobal ? GLOBAL + "|REGION" + (forwards() ? "|reader" : "") : "REGION");
     }
 }

@@ -147,8 +147,11 @@ final class DnsRecords {
                 used.put(each, region);
             } else {
                 inventory.mark(each, ResourceFate.UNSUPPORTED, "the database has no endpoint in " + region);
-                sketch.caveats.add(
-                        "the DNS record for " + region + " is left out, because the database has no endpoint there");
+                sketch.report(
+                        FindingKind.UNVERIFIED_ROUTING,
+                        each,
+                        "the DNS record for " + region + " is left out, because the database has no endpoint there."
+                                + " Check that the users whom it gets are served");
             }
         }
         if (endpoints.isEmpty()) {
@@ -165,10 +168,15 @@ final class DnsRecords {
                     .forEach(each ->
                             sketch.approximate(each, "the sums of the weights are scaled to at most " + WEIGHT_MAX));
         }
-        if (records.get(0).get("name").value() instanceof UnknownValue) {
+        ResourceAttribute name = records.getFirst().get("name");
+        if (name.value() instanceof UnknownValue) {
             used.keySet()
-                    .forEach(each ->
-                            sketch.approximate(each, "records whose name is unknown are assumed to share one name"));
+                    .forEach(each -> sketch.approximate(
+                            each,
+                            "records whose name is unknown are assumed to share one name",
+                            each.get("name").value().equals(name.value()) || EndpointHosts.names(name, each),
+                            FindingKind.UNVERIFIED_ROUTING,
+                            "that they do"));
         }
         used.forEach((record, region) -> sketch.exact(record, policy + " routing to " + region));
         timeToLive(used.keySet());
@@ -233,7 +241,12 @@ final class DnsRecords {
         }
         for (CloudResource each : records) {
             if (each.get("alias").isPresent()) {
-                sketch.approximate(each, "an alias record has the TTL of its target, which the files do not show");
+                sketch.approximate(
+                        each,
+                        "an alias record has the TTL of its target, which the files do not show",
+                        hosts.leadsToApplication(each),
+                        FindingKind.UNVERIFIED_ROUTING,
+                        "routing.dns-ttl");
             } else if (ttl(each) != ttl(longest)) {
                 sketch.approximate(each, "the TTLs differ, and the longest is simulated");
             }

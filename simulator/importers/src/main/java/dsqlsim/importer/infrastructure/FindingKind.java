@@ -3,6 +3,7 @@ package dsqlsim.importer.infrastructure;
 import dsqlsim.importer.infrastructure.ResourceInventory.FindingEffect;
 import dsqlsim.scenario.OpenFinding.AffectedRuns;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The kinds of finding, each with its effect on the scenario. An open kind names the runs that it keeps from passing. */
 enum FindingKind {
@@ -34,6 +35,16 @@ enum FindingKind {
     UNVERIFIED_PEER(AffectedRuns.ALL),
     NO_INSTANCE(AffectedRuns.ALL),
     UNREACHABLE_HEALTH_CHECK(AffectedRuns.ALL),
+    UNVERIFIED_PARAMETER(AffectedRuns.ALL),
+    READ_REPLICA(AffectedRuns.ALL),
+    UNVERIFIED_ENDPOINT(AffectedRuns.OTHER_REGION),
+    UNVERIFIED_NETWORK(AffectedRuns.CROSS_REGION),
+    NO_FORWARDING(AffectedRuns.FORWARDING),
+    UNVERIFIED_ROUTING(AffectedRuns.TRAFFIC_SWITCH),
+    UNVERIFIED_PROBE(AffectedRuns.DATABASE_OUTAGE),
+    UNVERIFIED_PROXY(AffectedRuns.FAILOVER),
+    UNVERIFIED_BACKUP(AffectedRuns.RESTORE),
+    UNVERIFIED_EXPERIMENT(AffectedRuns.EXPERIMENT),
     UNVERIFIED_HEALTH_CHECK(AffectedRuns.TRAFFIC_SWITCH),
     UNVERIFIED_STANDBY(AffectedRuns.TRAFFIC_SWITCH),
     SHALLOW_HEALTH_CHECK(AffectedRuns.PARTIAL_OUTAGE),
@@ -66,6 +77,20 @@ enum FindingKind {
     FindingKind(AffectedRuns affects) {
         this.effect = FindingEffect.OPEN;
         this.affects = affects;
+    }
+
+    /** Returns the finding for an unknown fact about a resource that a recovery uses. Other resources get a caveat. */
+    static Optional<FindingKind> unverified(ResourceKind kind) {
+        return Optional.ofNullable(
+                switch (kind) {
+                    case DNS_RECORD, ACCELERATOR_GROUP -> UNVERIFIED_ROUTING;
+                    case HEALTH_CHECK -> UNVERIFIED_HEALTH_CHECK;
+                    case ALARM -> UNVERIFIED_ALARM;
+                    case PROXY, PROXY_ENDPOINT, PROXY_TARGET, PROXY_TARGET_GROUP -> UNVERIFIED_PROXY;
+                    case BACKUP_PLAN, BACKUP_SELECTION, BACKUP_VAULT, VAULT_LOCK -> UNVERIFIED_BACKUP;
+                    case EXPERIMENT -> UNVERIFIED_EXPERIMENT;
+                    default -> null;
+                });
     }
 
     /** Returns the stable name that outputs show. */

@@ -3,6 +3,7 @@ package dsqlsim.importer.infrastructure;
 import dsqlsim.importer.infrastructure.ResourceInventory.ResourceFate;
 import dsqlsim.importer.infrastructure.SystemSketch.SketchedFault;
 import dsqlsim.yaml.Quantity;
+import dsqlsim.scenario.OpenFinding;
 import dsqlsim.yaml.YamlMap;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +23,6 @@ import java.util.regex.Pattern;
  * show the effect of an action on the database, the user decides with the attribute {@code applies}.
  */
 final class FisExperiment {
-    private static final String ID_PREFIX = "fis-";
 
     private static final Pattern ACTION_ID = Pattern.compile("aws:[a-z0-9-]{1,40}:[a-z0-9-]{1,80}");
 
@@ -113,6 +113,11 @@ final class FisExperiment {
                     throw unmodelled(name, id + " is not modelled");
                 }
                 leaveOut(name, id + " is not modelled");
+                sketch.report(
+                        FindingKind.UNVERIFIED_EXPERIMENT,
+                        experiment,
+                        "check that the action " + name + " does not affect the application ("
+                                + action.get("applies").flag("false") + " states it)");
             }
         }
     }
@@ -308,7 +313,10 @@ final class FisExperiment {
             List<String> real = List.copyOf(places);
             sketch.approximate(
                     experiment,
-                    placement.caveat(real, region.equals(sketch.regions.get(0)) ? "writer" : "first instance"));
+                    placement.caveat(real, region.equals(sketch.regions.get(0)) ? "writer" : "first instance"),
+                    !placement.mayMissWriter(real),
+                    FindingKind.UNVERIFIED_EXPERIMENT,
+                    "its zone");
             places.clear();
             real.stream().map(placement::simulated).forEach(places::add);
         }
@@ -363,7 +371,7 @@ final class FisExperiment {
     private void add(String name, long seconds, String kind, YamlMap arguments) {
         List<String> taken = sketch.faults.stream().map(SketchedFault::id).toList();
         sketch.faults.add(new SketchedFault(
-                SystemSketch.name(ID_PREFIX + name, taken),
+                SystemSketch.name(OpenFinding.EXPERIMENT_PREFIX + name, taken),
                 start(name, new LinkedHashSet<>()),
                 seconds,
                 kind,

@@ -91,9 +91,11 @@ final class HealthCheckRules {
             return shared(record);
         }
         if (!inventory.all(ResourceKind.REGION_SWITCH).isEmpty()) {
-            sketch.approximate(
+            sketch.report(
+                    FindingKind.UNVERIFIED_HEALTH_CHECK,
                     record,
-                    "its health check is assumed to belong to the Region switch plan, which an operator starts");
+                    "its health check is assumed to belong to the Region switch plan, which an operator starts."
+                            + " Check that the plan sets it");
             return HealthSignal.of(record, SignalResponse.OPERATED, "a Region switch plan sets its health check");
         }
         return HealthSignal.of(record, SignalResponse.UNVERIFIED, "its health check is not in the files");

@@ -63,6 +63,7 @@ public final class InfrastructureImport {
         }
         DnsRecords dns = new DnsRecords(sketch);
         attempt(() -> dns.translate(choices.dns(), ScenarioMerge.homes(sketch, base)));
+        attempt(links::checkForwarding);
 
         if (sketch.database.isDsql() && choices.primary().isEmpty()) {
             sketch.routing
@@ -105,10 +106,11 @@ public final class InfrastructureImport {
     /** Reports each assumed selection, and each reference to a simulated resource that was resolved by elimination. */
     private void stateAssumedReferences(SystemSketch sketch) {
         Map<String, CloudResource> byAddress = Maps.uniqueIndex(inventory.all(), CloudResource::address);
-        inventory
-                .supplied()
-                .assumedSelections()
-                .forEach((owner, text) -> sketch.approximate(byAddress.get(owner), text));
+        inventory.supplied().assumedSelections().forEach((address, text) -> {
+            CloudResource owner = byAddress.get(address);
+            FindingKind.unverified(owner.kind())
+                    .ifPresentOrElse(kind -> sketch.report(kind, owner, text), () -> sketch.approximate(owner, text));
+        });
         for (AssumedReference each : inventory.supplied().assumed()) {
             if (inventory.fateOf(each.target()) != ResourceFate.IRRELEVANT) {
                 sketch.approximate(

@@ -38,8 +38,7 @@ final class InstanceSizes {
         prices = RdsDatabases.isRds(primary) ? "large-rds-instances" : "large-instances";
         ioOptimized =
                 !RdsDatabases.isRds(primary) && primary.get("storage_type").is("aurora-iopt1");
-        auroraMysql = primary.get("engine").is("aurora-mysql")
-                || primary.get("engine").is("aurora");
+        auroraMysql = sketch.isMysql();
     }
 
     /**
@@ -180,8 +179,11 @@ final class InstanceSizes {
             total += priceOf(each).orElse(priceOf(writer).orElseThrow());
             if (priceOf(each).isEmpty()) {
                 sketch.approximate(each, "no hourly price is known for " + classOf(each) + ", so it has the writer's");
-                sketch.caveats.add(
-                        "beside a provisioned writer, a serverless instance is simulated without the time that it needs to grow");
+                sketch.report(
+                        each.mayBeIn(primary.region()) ? FindingKind.SMALL_STANDBY : FindingKind.SMALL_SECONDARY,
+                        each,
+                        "beside a provisioned writer, a serverless instance is simulated without the time that it needs to grow."
+                                + " Check that its minimum capacity serves the load");
                 continue;
             }
             InstanceClass own = InstanceClass.of(classOf(each));

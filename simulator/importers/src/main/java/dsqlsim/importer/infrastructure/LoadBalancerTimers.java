@@ -118,7 +118,7 @@ final class LoadBalancerTimers {
         if (byHome.isEmpty()) {
             return;
         }
-        setSlowest(sketch, id, byHome.getFirst());
+        setSlowest(sketch, id, finding, byHome.getFirst());
         BalancerTimer simulated = slowest(byHome.getFirst());
         for (BalancerTimer each : timers) {
             if (each.seconds > simulated.seconds) {
@@ -137,7 +137,7 @@ final class LoadBalancerTimers {
         return Collections.max(timers, Comparator.comparingInt(BalancerTimer::seconds));
     }
 
-    private static void setSlowest(SystemSketch sketch, String id, List<BalancerTimer> timers) {
+    private static void setSlowest(SystemSketch sketch, String id, FindingKind finding, List<BalancerTimer> timers) {
         List<ResourceAttribute> stated = timers.stream()
                 .flatMap(each -> each.attributes.stream())
                 .filter(ResourceAttribute::isPresent)
@@ -151,6 +151,7 @@ final class LoadBalancerTimers {
             sketch.set(id, slowest.value, slowest.source);
         } else {
             sketch.fallbacks.put(id, new SketchedSetting(AssumedValue.of(slowest.value), slowest.source.address()));
+            sketch.report(finding, slowest.source, "the files do not give a value that decides " + id + ". Check it");
         }
         timers.forEach(each -> sketch.approximate(
                 each.source,

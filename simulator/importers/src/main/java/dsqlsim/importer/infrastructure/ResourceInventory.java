@@ -6,6 +6,7 @@ import com.google.common.base.Preconditions;
 import com.google.common.collect.ImmutableMap;
 import dsqlsim.importer.infrastructure.CloudResource.Declaration;
 import dsqlsim.scenario.OpenFinding;
+import dsqlsim.scenario.OpenFinding.AffectedRuns;
 import dsqlsim.yaml.Problem;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -64,7 +65,7 @@ public final class ResourceInventory {
     public record InfrastructureFinding(
             String check, FindingEffect effect, String file, int line, String address, String message) {}
 
-    private record RecordedFinding(FindingKind kind, Declaration at, String message) {}
+    private record RecordedFinding(FindingKind kind, AffectedRuns affects, Declaration at, String message) {}
 
     static final String NESTED = "nested stacks are not read; give their templates to import cloudformation";
 
@@ -127,7 +128,7 @@ public final class ResourceInventory {
         return findings.stream()
                 .filter(each -> effectOf(each) == FindingEffect.OPEN)
                 .map(each -> new OpenFinding(
-                        each.kind().label(), each.kind().affects, each.at().address() + ": " + each.message()))
+                        each.kind().label(), each.affects(), each.at().address() + ": " + each.message()))
                 .toList();
     }
 
@@ -220,7 +221,7 @@ public final class ResourceInventory {
         }
     }
 
-    /** Reports the unread attributes of each simulated resource, and returns a caveat for each such resource. Call it last. */
+    /** Reports the unread attributes of each simulated resource, and returns the caveats of those without a finding. Call it last. */
     List<String> reportAttributes() {
         List<String> caveats = new ArrayList<>();
         for (CloudResource each : resources) {
@@ -230,7 +231,10 @@ public final class ResourceInventory {
                 String reason = "set, but not simulated: " + String.join(", ", names);
                 mark(each, ResourceFate.APPROXIMATED, reason);
                 items.compute(each.address(), (address, item) -> item.with(item.fate(), item.reason(), names));
-                caveats.add(each.address() + ": " + reason);
+                FindingKind.unverified(each.kind())
+                        .ifPresentOrElse(
+                                kind -> report(kind, each.declaration(), reason + ". Check the effect on a recovery"),
+                                () -> caveats.add(each.address() + ": " + reason));
             }
         }
         return caveats;
@@ -241,16 +245,21 @@ public final class ResourceInventory {
     }
 
     void report(FindingKind kind, Declaration at, String message) {
+        report(kind, kind.affects, at, message);
+    }
+
+    void report(FindingKind kind, AffectedRuns affects, Declaration at, String message) {
         Preconditions.checkArgument(kind.effect != FindingEffect.REFUSED, "%s needs a question", kind);
         if (!isExcused(kind)) {
-            findings.add(new RecordedFinding(kind, at, message));
+            findings.add(new RecordedFinding(kind, affects, at, message));
         }
     }
 
     /** Records a finding that stops the import. {@code flags} are the options that answer it. */
     void refuse(FindingKind kind, CloudResource resource, String message, String flags) {
         Preconditions.checkArgument(kind.effect == FindingEffect.REFUSED, "%s is not refused", kind);
-        if (!isExcused(kind) && findings.add(new RecordedFinding(kind, resource.declaration(), message))) {
+        if (!isExcused(kind)
+                && findings.add(new RecordedFinding(kind, kind.affects, resource.declaration(), message))) {
             refusals.add(resource.declaration()
                     .problem("the finding " + kind.label() + " stops the import; correct the files, or add " + flags));
         }

@@ -198,7 +198,7 @@ final class ScenarioMerge {
             }
             keepRouting(routing, spec, region, moves);
         }
-        Optional<NamedEndpoint> fixed = links.translate(region, workload, routing);
+        Optional<NamedEndpoint> fixed = links.translate(region, workload, routing, statedEndpoint());
         if (fixed.isPresent()) {
             routing.put("home", fixed.get().region())
                     .note(SOURCE_NOTE + fixed.get().user().address());
@@ -214,6 +214,14 @@ final class ScenarioMerge {
             sketch.caveats.add("the files do not show how clients fail over, so " + spec.name()
                     + " uses one endpoint; set routing.failover if it can use another");
         }
+    }
+
+    /** Returns the kind of endpoint that the user has written into the scenario. */
+    private Optional<String> statedEndpoint() {
+        String id = "aurora-global.endpoint";
+        return Optional.ofNullable(file.get("settings") instanceof YamlMap own ? own.text(id) : null)
+                .filter(each -> !AssumedValue.isMarked(each)
+                        && !ValueOrigin.importedSettings(base.source().text()).contains(id));
     }
 
     /** Writes the key {@code application}, unless the user has written it. The user's timers stay in an imported one. */

@@ -4,7 +4,7 @@ import dsqlsim.importer.infrastructure.AttributeValue.TextValue;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads {@code max_connections} from parameter groups. A value that the files leave open gets a caveat, and never stops an import. */
+/** Reads {@code max_connections} from parameter groups. A value that the files leave open is an open finding, and never stops an import. */
 record StatedConnections(SystemSketch sketch) {
     private static final String PARAMETER = "max_connections";
 
@@ -16,20 +16,23 @@ record StatedConnections(SystemSketch sketch) {
                 ResourceKind.PARAMETER_GROUP,
                 cluster.region());
         Optional<CloudResource> group = ownGroup(writer, cluster).or(() -> ofCluster);
+        Optional<Integer> limit = group.flatMap(this::limit);
         for (CloudResource each : instances) {
-            if (!ownGroup(each, cluster)
-                    .or(() -> ofCluster)
-                    .flatMap(this::limit)
-                    .equals(group.flatMap(this::limit))) {
+            Optional<Integer> own = ownGroup(each, cluster).or(() -> ofCluster).flatMap(this::limit);
+            if (!own.equals(limit)) {
                 sketch.approximate(
-                        each, "the instances differ in max_connections, and all have that of " + writer.address());
+                        each,
+                        "the instances differ in max_connections, and all have that of " + writer.address(),
+                        own.orElse(0) > limit.orElse(Integer.MAX_VALUE),
+                        FindingKind.SMALL_STANDBY,
+                        "that its own limit is enough");
             }
         }
-        Optional<Integer> limit = group.flatMap(this::limit);
         if (limit.isPresent()) {
             sketch.set("engine.max-connections", limit.get(), group.orElseThrow());
         } else if (group.isPresent()) {
-            sketch.approximate(
+            sketch.report(
+                    FindingKind.UNVERIFIED_PARAMETER,
                     writer,
                     "the files do not give max_connections as a number, so its default is simulated ("
                             + parameter(group.get()).flag("N") + " states it)");
@@ -57,12 +60,18 @@ record StatedConnections(SystemSketch sketch) {
         if (kind == ResourceKind.INSTANCE_PARAMETER_GROUP
                 && name.isPresent()
                 && !name.comparable().orElse("").startsWith("default.")) {
-            sketch.approximate(
-                    owner,
-                    "the files do not identify the parameter group of " + owner.address()
-                            + ", so its parameters were not checked");
+            reportGroup(sketch, owner, name);
         }
         return Optional.empty();
+    }
+
+    /** Reports a parameter group that the import cannot read. It can limit the connections, or block commits. */
+    static void reportGroup(SystemSketch sketch, CloudResource owner, ResourceAttribute name) {
+        sketch.report(
+                FindingKind.UNVERIFIED_PARAMETER,
+                owner,
+                "the files do not identify its parameter group, so max_connections and rds.global_db_rpo were not checked ("
+                        + name.flag("ADDRESS|none") + " states it)");
     }
 
     private static ResourceAttribute parameter(CloudResource group) {

@@ -5,6 +5,7 @@ import dsqlsim.fault.Disruption;
 import dsqlsim.importer.infrastructure.ResourceInventory.FindingEffect;
 import dsqlsim.importer.infrastructure.ResourceInventory.ResourceFate;
 import dsqlsim.ledger.AssumedValue;
+import dsqlsim.scenario.OpenFinding.AffectedRuns;
 import dsqlsim.vocabulary.RdsDeployment;
 import dsqlsim.yaml.YamlMap;
 import dsqlsim.yaml.YamlNode;
@@ -18,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The parts of a scenario that the infrastructure determines. The translators of the import fill it in. */
 final class SystemSketch {
@@ -84,6 +86,10 @@ final class SystemSketch {
                 .orElseThrow();
     }
 
+    boolean isMysql() {
+        return Stream.of("aurora-mysql", "aurora").anyMatch(firstCluster().get("engine")::is);
+    }
+
     /** Returns the name of RDS, or else the architecture's id. */
     String databaseName() {
         return RdsDeployment.of(
@@ -112,15 +118,28 @@ final class SystemSketch {
         inventory.mark(resource, ResourceFate.EXACT, result);
     }
 
-    /** Marks a resource as approximated, and states the assumption in the scenario. */
+    /** Marks a resource as approximated, with a caveat. An assumption that can turn a FAIL into a PASS needs a finding. */
     void approximate(CloudResource resource, String assumption) {
         inventory.mark(resource, ResourceFate.APPROXIMATED, assumption);
         caveats.add(assumption);
     }
 
+    /** States an assumption in a caveat if it is safe, and otherwise in an open finding that names what to check. */
+    void approximate(CloudResource resource, String assumption, boolean isSafe, FindingKind kind, String check) {
+        if (isSafe) {
+            approximate(resource, assumption);
+        } else {
+            report(kind, resource, assumption + ". Check " + check);
+        }
+    }
+
     /** Records a finding. The resource of an open one is not exact. */
     void report(FindingKind kind, CloudResource resource, String message) {
-        inventory.report(kind, resource.declaration(), message);
+        report(kind, kind.affects, resource, message);
+    }
+
+    void report(FindingKind kind, AffectedRuns affects, CloudResource resource, String message) {
+        inventory.report(kind, affects, resource.declaration(), message);
         if (kind.effect == FindingEffect.OPEN) {
             inventory.mark(resource, ResourceFate.APPROXIMATED, "see the finding " + kind.label());
         }

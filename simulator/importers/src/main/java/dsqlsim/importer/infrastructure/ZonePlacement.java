@@ -67,6 +67,11 @@ final class ZonePlacement {
         return region + LETTERS.get(Math.min(order.indexOf(zone), LETTERS.size() - 1));
     }
 
+    /** Returns true if a drill of some zones spares the writer only by assumption. */
+    boolean mayMissWriter(List<String> zones) {
+        return writerZone.isEmpty() && !zones.contains(order.getFirst());
+    }
+
     /** Returns the caveat for a drill of some known zones. {@code role} names the cluster's first instance. */
     String caveat(List<String> zones, String role) {
         StringBuilder text = new StringBuilder();

@@ -66,8 +66,8 @@ public final class CollisionFit {
         this.allowsBursts = allowsBursts;
     }
 
-    /** Leaves the workload with the best keys of all rounds, and returns a warning for each type that still differs. */
-    public List<String> run() throws InvalidScenario {
+    /** Keeps the best keys of all rounds, and returns a warning for each type that still differs. Those of too few aborts also go to a list. */
+    public List<String> run(List<String> omittedConflicts) throws InvalidScenario {
         List<TypeFit> fits = simulate();
         List<TypeFit> best = fits;
         Runnable restoreBest = workload.snapshot();
@@ -86,6 +86,9 @@ public final class CollisionFit {
                 warnings.add("without retries, " + fit.type.name + " aborts " + Figures.share(fit.wanted())
                         + " by DSQL's commit rule but " + Figures.share(fit.simulated())
                         + " in the scenario, so its simulated results are unreliable");
+                if (fit.simulated() < fit.wanted()) {
+                    omittedConflicts.add(warnings.getLast());
+                }
             }
         }
         return warnings;

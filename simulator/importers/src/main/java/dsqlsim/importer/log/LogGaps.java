@@ -90,6 +90,10 @@ public final class LogGaps {
         return lostRaces >= Math.max(SIGNS_MIN, RACES_SHARE_MIN * attempts);
     }
 
+    boolean mayHideBatches(long attempts) {
+        return possiblyBatched >= Math.max(SIGNS_MIN, BATCHED_SHARE_MIN * attempts);
+    }
+
     /** Adds a caveat for each way in which a PostgreSQL log may hide transactions without showing a sign of it. */
     public void addCaveats(List<String> caveats, long attempts) {
         if (hidesRaces(attempts)) {
@@ -102,7 +106,7 @@ public final class LogGaps {
                     "log_statement logged only writes. If it is 'mod', the log lacks BEGIN, COMMIT, reads and client"
                             + " time, and the scenario predicts too few aborts; set log_statement = 'all'");
         }
-        if (possiblyBatched >= Math.max(SIGNS_MIN, BATCHED_SHARE_MIN * attempts)) {
+        if (mayHideBatches(attempts)) {
             caveats.add(
                     Figures.count(possiblyBatched) + " statements in autocommit mode directly follow a write, and count"
                             + " as separate transactions. If the driver sends them as batches, the scenario predicts too few"

@@ -64,9 +64,6 @@ public final class LoggedIsolation {
         }
         if (level.equals(SERIALIZABLE)) {
             caveats.add("DSQL offers snapshot isolation only; remove 'isolation: serializable' to simulate that");
-            caveats.add(
-                    "PostgreSQL's serializable reads can lock pages and whole tables, but simulated ones lock rows, so"
-                            + " the scenario can predict too few aborts on PostgreSQL and Aurora");
         }
         return level;
     }
@@ -76,9 +73,14 @@ public final class LoggedIsolation {
         return level.equals(READ_COMMITTED) && counts.getOrDefault(UNSTATED, 0L) > counts.getOrDefault(level, 0L);
     }
 
-    /** Adds a caveat for each level besides the chosen one, with the types that use it and can abort. Returns those of stricter levels. */
+    /** Adds a caveat for each level besides the chosen one, with the types that use it and can abort. Returns those of too few aborts. */
     public List<String> addOtherLevels(List<String> caveats, String chosen, Collection<ObservedType> types) {
         List<String> ofStricter = new ArrayList<>();
+        if (chosen.equals(SERIALIZABLE)) {
+            ofStricter.add("PostgreSQL's serializable reads can lock pages and whole tables, but simulated ones lock"
+                    + " rows, so the scenario can predict too few aborts on PostgreSQL and Aurora");
+            caveats.addAll(ofStricter);
+        }
         for (String level : LEVELS) {
             List<String> names = new ArrayList<>();
             for (ObservedType type : types) {

@@ -94,6 +94,9 @@ public final class MigrationFindings {
         if (traffic.load.dropsRetryLimit() && traffic.load.showsRetryLimit()) {
             sentences.add("some logged requests use up their attempts, but the scenario needs unlimited attempts");
         }
+        if (!reader.isAudit() && traffic.gaps.mayHideBatches(traffic.load.attempts)) {
+            sentences.add("the scenario can predict too few aborts, because the log does not show a driver's batches");
+        }
         if (omitsStatements(traffic, reader)) {
             sentences.add("the scenario can predict too few aborts, because the log may omit statements");
         }

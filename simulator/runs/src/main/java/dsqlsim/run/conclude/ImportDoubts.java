@@ -58,6 +58,7 @@ record ImportDoubts(FinishedRun run) {
         }
         boolean movesOnlyTraffic = finding.affects() == AffectedRuns.TRAFFIC_SWITCH
                 || finding.affects() == AffectedRuns.PARTIAL_OUTAGE
+                || finding.affects() == AffectedRuns.DATABASE_OUTAGE
                 || finding.affects() == AffectedRuns.PASSED_CHECK;
         return movesOnlyTraffic
                 ? doubt.about(
@@ -75,12 +76,25 @@ record ImportDoubts(FinishedRun run) {
             case ISOLATION -> run.architecture().family() != Family.DSQL;
             case TRAFFIC_SWITCH ->
                 saw(EventTypes.ENDPOINT_UNHEALTHY, EventTypes.ENDPOINT_TAKEN_OUT, EventTypes.TRAFFIC_SWITCH_STARTED);
-            case PARTIAL_OUTAGE ->
-                dependsOn(AffectedRuns.TRAFFIC_SWITCH)
-                        && !run.scenario().faults().stream()
-                                .allMatch(each -> FaultTrait.ORDER.holdsFor(each)
-                                        || (each.action() instanceof Outage
-                                                && each.action().disruption() == Disruption.REGION));
+            case PARTIAL_OUTAGE -> dependsOn(AffectedRuns.TRAFFIC_SWITCH) && !losesOnlyRegions();
+            // In Aurora's other regions, users meet the same writer until one of them becomes the primary.
+            case DATABASE_OUTAGE ->
+                movesUsers()
+                        && !saw(EventTypes.APPLICATION_DOWN)
+                        && !losesOnlyRegions()
+                        && (!isAurora() || dependsOn(AffectedRuns.REGION_FAILOVER));
+            case OTHER_REGION -> movesUsers() || dependsOn(AffectedRuns.REGION_FAILOVER) || startsInSecondary();
+            case CROSS_REGION ->
+                startsInSecondary() || (isAurora() && dependsOn(AffectedRuns.OTHER_REGION) && !leavesLostRegion());
+            case FORWARDING ->
+                dependsOn(AffectedRuns.CROSS_REGION)
+                        && !run.scenario()
+                                .settings()
+                                .text("aurora-global.write-forwarding")
+                                .equals("off");
+            case EXPERIMENT ->
+                run.scenario().faults().stream()
+                        .anyMatch(each -> String.valueOf(each.id()).startsWith(OpenFinding.EXPERIMENT_PREFIX));
             case PASSED_CHECK -> saw(EventTypes.ENDPOINT_HEALTHY, EventTypes.APPLICATION_HEALTHY);
             case ALARM -> saw(EventTypes.ALARM_RAISED) && saw(EventTypes.OPERATOR_DECIDED);
             case FAILOVER -> saw(EventTypes.WRITER_PROMOTED, EventTypes.STANDBY_PROMOTED);
@@ -92,6 +106,37 @@ record ImportDoubts(FinishedRun run) {
                                 || each.action() instanceof RandomFaults);
             case RESTORE -> saw(EventTypes.RESTORE_ORDERED, EventTypes.RESTORE_BEGUN);
         };
+    }
+
+    private boolean isAurora() {
+        return run.architecture().family() == Family.AURORA;
+    }
+
+    /** An event of a move has a workload as its subject. Without one, a DNS name has moved to another instance. */
+    private boolean movesUsers() {
+        return saw(EventTypes.TRAFFIC_SWITCH_STARTED)
+                || run.recorder().marks.all().stream()
+                        .anyMatch(each -> each.type().equals(EventTypes.REROUTED) && each.subject() != null);
+    }
+
+    private boolean startsInSecondary() {
+        String primary = run.scenario().topology().places().fullRegionNames().getFirst();
+        return isAurora()
+                && run.scenario().workloads().stream()
+                        .anyMatch(each -> !each.region().equals(primary));
+    }
+
+    /** Returns true if the first region is lost for the rest of the run, so that its application writes nothing more. */
+    private boolean leavesLostRegion() {
+        return losesOnlyRegions()
+                && !run.scenario().faults().stream().allMatch(FaultTrait.ORDER::holdsFor)
+                && !saw(EventTypes.FAULT_HEALED, EventTypes.SWITCHOVER_ORDERED);
+    }
+
+    private boolean losesOnlyRegions() {
+        return run.scenario().faults().stream()
+                .allMatch(each -> FaultTrait.ORDER.holdsFor(each)
+                        || (each.action() instanceof Outage && each.action().disruption() == Disruption.REGION));
     }
 
     private boolean saw(String... types) {

@@ -11,7 +11,11 @@ import java.util.List;
 /** Resets a setting that users control, if the system has it with a slower value than the usual one. */
 record UsualSetting(String id, String usual, boolean regional, String text) implements Remedy {
     static final List<UsualSetting> ALL = List.of(
-            new UsualSetting("aurora-global.endpoint", "global", true, "Write through the global writer endpoint"),
+            new UsualSetting(
+                    "aurora-global.endpoint",
+                    "global",
+                    true,
+                    "Link the regions' networks, and write through the global writer endpoint"),
             new UsualSetting("aurora.dns-ttl", "5s", false, "Shorten the clients' DNS cache"),
             new UsualSetting("routing.dns-ttl", "60s", true, "Lower the TTL of the DNS record"),
             new UsualSetting("route53.failure-threshold", "3", true, "Fail over after fewer failed health checks"),

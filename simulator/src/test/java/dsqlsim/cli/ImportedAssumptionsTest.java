@@ -1,0 +1,281 @@
+package dsqlsim.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.scenario.OpenFinding;
+import dsqlsim.testing.OneSeed;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An assumption of an import that can turn a FAIL into a PASS is an open finding, which affects only the runs that depend on it. */
+@Tag("slow")
+class ImportedAssumptionsTest {
+    private static final String DATABASE = """
+            Conditions: {Home: !Equals [!Ref AWS::Region, us-east-1]}
+            Parameters: {Hidden: {Type: String}, Other: {Type: String}}
+            Resources:
+              Cluster:
+                Type: AWS::RDS::DBCluster
+                Properties: {GlobalClusterIdentifier: shop, Engine: aurora-postgresql, EngineVersion: "17.5",
+                  MasterUsername: !If [Home, app, !Ref AWS::NoValue]}
+              One: {Type: AWS::RDS::DBInstance, Properties: {DBClusterIdentifier: !Ref Cluster, DBInstanceClass: db.r6g.large}}
+              Two: {Type: AWS::RDS::DBInstance, Properties: {DBClusterIdentifier: !Ref Cluster, DBInstanceClass: db.r6g.large}}
+            """;
+    private static final String RECORD = """
+              Record:
+                Type: AWS::Route53::RecordSet
+                Properties: {Name: shop, SetIdentifier: !Ref AWS::Region, Failover: !If [Home, PRIMARY, SECONDARY],
+                  AliasTarget: {DNSName: !GetAtt Balancer.DNSName, EvaluateTargetHealth: true}}
+              Balancer: {Type: AWS::ElasticLoadBalancingV2::LoadBalancer}
+              Targets: {Type: AWS::ElasticLoadBalancingV2::TargetGroup, Properties: {HealthCheckIntervalSeconds: 10}}
+            """;
+    private static final String MACHINES = DATABASE + RECORD + """
+              Launch:
+                Type: AWS::EC2::LaunchTemplate
+                Properties: {LaunchTemplateData: {UserData: !Sub "PGHOST=${Cluster.Endpoint.Address}"}}
+              Servers: {Type: AWS::AutoScaling::AutoScalingGroup, Properties: {DesiredCapacity: 2}}
+            """;
+    private static final String FUNCTION = """
+              Api: {Type: AWS::Serverless::Function, Properties: {Events: {Call: {Type: Api}}, Environment: {Variables: {HOST: <host>}}}}
+            """;
+    private static final String PROXY = """
+              Proxy: {Type: AWS::RDS::DBProxy}
+              Group: {Type: AWS::RDS::DBProxyTargetGroup, Properties: {DBProxyName: !Ref Proxy, DBClusterIdentifiers: [!Ref Cluster]}}
+            """;
+    private static final String GLOBAL = "shop.global-g1.global.rds.amazonaws.com";
+    private static final String FORWARDS = "Cluster@us-east-2.enable_global_write_forwarding=true";
+    private static final String STATED = "Servers@us-east-1.endpoint=global Servers@us-east-2.endpoint=global";
+    private static final String LINKED = "Cluster@us-east-1.linked=true";
+    private static final String SOUND = STATED + " " + LINKED + " Record@us-east-1.probe=deep";
+    private static final String BASE = """
+            dsqlsim: 1
+            duration: 260s
+            workload: [{name: web, arrivals: 1/s, timeout: 2s, transactions: {writes: 1}}]
+            objectives: {rto: 4m}
+            """;
+    private static final String OHIO = """
+            dsqlsim: 1
+            duration: 20s
+            topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+            workload: [{region: us-east-2, arrivals: 5/s, application: {standby: us-east-1}, transactions: {writes: 1}}]
+            expect: [availability >= 95%]
+            """;
+    private static final String FAILOVER = "{at: 30s, failover: {to: us-east-2}}";
+    private static final Map<String, String> FAULTS = Map.of(
+            "stopped", "{at: 15s, crash: {role: application, region: us-east-1}}",
+            "lost", "{at: 15s, region-outage: us-east-1}, " + FAILOVER,
+            "repaired", "{at: 15s, for: 60s, region-outage: us-east-1}, " + FAILOVER,
+            "standby", "{at: 15s, region-outage: us-east-2}",
+            "writer", "{at: 15s, crash: {role: writer}}",
+            "switchover", "{at: 15s, switchover: {to: us-east-2}}",
+            "refused", "{at: 15s, connection-failure: {target: us-east-1}}, " + FAILOVER);
+
+    @TempDir
+    Path folder;
+
+    /** Imports a template into two regions. Spaces separate the values of {@code --value}. */
+    private InfrastructureRun imported(String template, String base, String values) throws IOException {
+        List<Object> arguments = new ArrayList<>(List.of(
+                "cloudformation",
+                Files.writeString(folder.resolve("stack.yaml"), template) + "@us-east-1,us-east-2",
+                "--into=" + Files.writeString(folder.resolve("base.yaml"), base)));
+        words(values).forEach(each -> arguments.add("--value=" + each));
+        return InfrastructureRun.of(arguments.toArray());
+    }
+
+    private static List<String> words(String text) {
+        return text == null || text.isBlank() ? List.of() : List.of(text.strip().split(" +", -1));
+    }
+
+    private static String naming(String host) {
+        return DATABASE + FUNCTION.replace("<host>", host);
+    }
+
+    private static List<String> open(InfrastructureRun run) {
+        return run.scenario().imported().open().stream()
+                .map(OpenFinding::finding)
+                .distinct()
+                .toList();
+    }
+
+    private String verdict(InfrastructureRun imported, String... overrides) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("system.yaml"), imported.scenario().source().text());
+        Stream<String> options = Stream.of(overrides).map(each -> "--set=" + each);
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int status = Main.commandLine(new PrintWriter(out, true), new PrintWriter(err, true))
+                .execute(OneSeed.arguments(
+                        Stream.concat(Stream.of("run", file.toString()), options).toArray(String[]::new)));
+        assertThat(status).as(err.toString()).isIn(0, 1);
+        return out.toString().split("\\W", 2)[0];
+    }
+
+    /** Checks each pair such as {@code lost=PASS}. */
+    private void assertVerdicts(InfrastructureRun imported, String expected) throws IOException {
+        List<String> actual = new ArrayList<>();
+        for (String each : words(expected)) {
+            String fault = each.substring(0, each.indexOf('='));
+            actual.add(fault + "=" + verdict(imported, "faults=[" + FAULTS.get(fault) + "]"));
+        }
+        assertThat(actual).isEqualTo(words(expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        LINKED + ", stopped=UNKNOWN lost=UNKNOWN switchover=UNKNOWN standby=PASS writer=PASS",
+        STATED + ", stopped=UNKNOWN lost=PASS repaired=UNKNOWN standby=PASS",
+        STATED + " " + LINKED + ", stopped=PASS refused=UNKNOWN",
+        SOUND + ", refused=PASS repaired=PASS switchover=PASS"
+    })
+    void serversWithUserDataPassOnlyWhatIsStated(String values, String verdicts) throws IOException {
+        assertVerdicts(imported(MACHINES, BASE, values), verdicts);
+    }
+
+    @Test
+    void anUnreadEndpointIsOpenUntilTheScenarioStatesIt() throws IOException {
+        assertThat(imported(MACHINES, BASE, "").messages())
+                .contains("the import does not read the database endpoint", "Servers@us-east-2.endpoint=global|REGION");
+        String stated = BASE + "topology: {architecture: aurora-global}\nsettings: {aurora-global.endpoint: global}";
+        assertThat(open(imported(MACHINES, stated, ""))).containsExactly("unverified-probe", "unverified-network");
+        assertThat(open(imported(MACHINES, stated.replace(": global}", ": assumed global}"), "")))
+                .contains("unverified-endpoint");
+        assertThat(open(imported(MACHINES, stated.replace(": global}", ": regional}"), "")))
+                .containsExactly("unverified-probe");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"AWS::EC2::Instance", "AWS::EKS::Cluster", "AWS::ApiGatewayV2::Api", "AWS::Lambda::Function"})
+    void everyKindOfApplicationHasAnEndpoint(String type) throws IOException {
+        String template = DATABASE + "  App: {Type: " + type + ", Condition: Home}\n";
+        assertThat(open(imported(template, BASE, LINKED))).containsExactly("unverified-endpoint");
+        assertThat(open(imported(template, BASE, LINKED + " App@us-east-1.endpoint=global")))
+                .isEmpty();
+    }
+
+    @Test
+    void aShownEndpointDoesNotStandForOtherServers() throws IOException {
+        assertThat(open(imported(MACHINES + FUNCTION.replace("<host>", GLOBAL), BASE, LINKED)))
+                .contains("unverified-endpoint");
+    }
+
+    @Test
+    void aDatabaseAloneKeepsItsCaveat() throws IOException {
+        InfrastructureRun run = imported(DATABASE, BASE, "");
+        assertThat(open(run)).isEmpty();
+        assertThat(run.scenario().caveats()).anyMatch(each -> each.contains("assumed to use the global writer"));
+        assertVerdicts(run, "switchover=PASS");
+    }
+
+    @Test
+    void anApplicationNeedsALinkToPrivateInstancesInAnotherRegion() throws IOException {
+        String home = naming(GLOBAL).replace("Function,", "Function, Condition: Home,");
+        String external = BASE.replace("timeout", "application: external, timeout");
+        assertVerdicts(imported(home, external, ""), "switchover=UNKNOWN lost=UNKNOWN writer=PASS");
+        assertVerdicts(imported(naming(GLOBAL), external, ""), "lost=PASS");
+        assertThat(verdict(imported(naming(GLOBAL), OHIO, ""))).isEqualTo("UNKNOWN");
+        assertThat(verdict(imported(naming(GLOBAL), OHIO, LINKED))).isEqualTo("PASS");
+        assertThat(open(imported(home.replace("large", "large, PubliclyAccessible: true"), BASE, "")))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Cluster.ReadEndpoint.Address, PASS, PASS",
+        "Cluster.Endpoint.Address, FAIL, UNKNOWN",
+        "Proxy.Endpoint, FAIL, UNKNOWN"
+    })
+    void aSecondaryForwardsOnlyFromItsReaderEndpoint(String host, String verdict, String forced) throws IOException {
+        String template = naming("!If [Home, !GetAtt Cluster.Endpoint.Address, !GetAtt " + host + "]") + PROXY;
+        InfrastructureRun run = imported(template, OHIO, FORWARDS);
+        assertThat(verdict(run)).isEqualTo(verdict);
+        assertThat(verdict(run, "aurora-global.write-forwarding=eventual")).isEqualTo(forced);
+    }
+
+    @Test
+    void aStandbyThatWritesAfterItsPromotionMayNameItsCluster() throws IOException {
+        String values = FORWARDS + " Servers@us-east-1.endpoint=us-east-1 Servers@us-east-2.endpoint=";
+        assertVerdicts(imported(MACHINES, BASE, values + "us-east-2"), "lost=PASS stopped=FAIL");
+        assertVerdicts(imported(MACHINES, BASE, values + "reader"), "stopped=PASS");
+    }
+
+    @Test
+    void clientsThatCannotMoveDoNotWriteToTheirSecondary() throws IOException {
+        String external = OHIO.replace("{standby: us-east-1}", "external");
+        assertThat(verdict(imported(naming("!GetAtt Cluster.Endpoint.Address"), external, FORWARDS)))
+                .isEqualTo("UNKNOWN");
+    }
+
+    @Test
+    void aRecordOfASecondarysClusterEndpointForwardsNothing() throws IOException {
+        String template = DATABASE + """
+                  Record:
+                    Type: AWS::Route53::RecordSet
+                    Properties: {Name: db, SetIdentifier: !Ref AWS::Region, Region: !Ref AWS::Region, TTL: 5,
+                      ResourceRecords: [!GetAtt Cluster.Endpoint.Address]}
+                """;
+        assertThat(open(imported(template, BASE, FORWARDS))).containsExactly("no-forwarding");
+        assertThat(open(imported(template.replace(".Endpoint", ".ReadEndpoint"), BASE, FORWARDS)))
+                .isEmpty();
+    }
+
+    @Test
+    void aProxyCountsOnlyIfTheApplicationIsKnownToUseIt() throws IOException {
+        String template = naming("!Ref Hidden") + PROXY;
+        assertVerdicts(imported(template, BASE, ""), "writer=UNKNOWN");
+        assertVerdicts(imported(template, BASE, "Api@us-east-1.endpoint=proxy"), "writer=PASS");
+    }
+
+    @Test
+    void auroraMysqlGetsNoCaveatAboutPostgresql() throws IOException {
+        String postgresql = DATABASE.replace("17.5", "16");
+        String mysql = DATABASE.replace("aurora-postgresql", "aurora-mysql").replace("17.5", "8.0.mysql_aurora.3.08.0");
+        assertThat(imported(postgresql, BASE, FORWARDS).text()).contains("minor version of PostgreSQL");
+        assertThat(imported(mysql, BASE, FORWARDS).text()).contains("MySQL").doesNotContain("PostgreSQL");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Name: shop             | Name: shop                                               |
+            Name: shop             | Name: !Ref Hidden                                        |
+            Name: shop             | Name: !If [Home, !Ref Hidden, !Ref Other]                | unverified-routing
+            Name: shop             | Name: shop, CidrRoutingConfig: {LocationName: a}         | unverified-routing
+            DesiredCapacity: 2     | DesiredCapacity: 1                                       | one-zone
+            DesiredCapacity: 2     | DesiredCapacity: !Ref Hidden                             | unverified-standby
+            IntervalSeconds: 10    | IntervalSeconds: !Ref Hidden                             | slow-zone-check
+            Engine: aurora-postgresql | Engine: aurora-postgresql, DBClusterParameterGroupName: a | unverified-parameter
+            Engine: aurora-postgresql | Engine: aurora-postgresql, DBClusterParameterGroupName: default.a |
+            """)
+    void anUnknownFactThatARecoveryNeedsIsOpen(String from, String to, String finding) throws IOException {
+        assertThat(open(imported(MACHINES.replace(from, to), BASE, SOUND))).isEqualTo(words(finding));
+    }
+
+    @Test
+    void aFindingOfAnExperimentAffectsOnlyItsFaults() throws IOException {
+        InfrastructureRun run = imported(DATABASE + """
+                  Drill:
+                    Type: AWS::FIS::ExperimentTemplate
+                    Condition: Home
+                    Properties:
+                      Targets: {cluster: {ResourceArns: [!GetAtt Cluster.DBClusterArn]}}
+                      Actions:
+                        move: {ActionId: "aws:rds:failover-db-cluster", Targets: {Clusters: cluster}}
+                        slow: {ActionId: "aws:lambda:invocation-add-delay"}
+                """, BASE, "");
+        assertThat(open(run)).containsExactly("unverified-experiment");
+        assertThat(verdict(run)).isEqualTo("UNKNOWN");
+        assertVerdicts(run, "writer=PASS");
+    }
+}
