@@ -193,6 +193,14 @@ class RemedyImportTest {
                 WORKLOAD.formatted(values.containsKey("application") ? "" : ", application: external"));
         List<Object> arguments =
                 new ArrayList<>(List.of("cloudformation", stack + "@us-east-1,us-east-2", "--into", workload));
+        if (values.containsKey("Global") && values.containsKey("application")) {
+            // The import reads neither the servers' endpoint nor the network.
+            arguments.add("--value=Aurora@us-east-1.linked=true");
+            arguments.add("--value=Servers@us-east-1.endpoint=global");
+            if (values.get("application").equals("Always")) {
+                arguments.add("--value=Servers@us-east-2.endpoint=global");
+            }
+        }
         if (values.containsKey("alarm")) {
             // No template shows what a custom metric describes.
             String region = values.get("alarm").equals("Away") ? "us-east-2" : "us-east-1";
