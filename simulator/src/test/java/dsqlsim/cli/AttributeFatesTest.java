@@ -55,7 +55,7 @@ class AttributeFatesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"shop", "aurora-modules", "aurora-global", "dsql-for-each", "state"})
-    @Tag("slow")
+    @Tag("long")
     void aNewAttributeInEveryBlockOfARealPlanIsReported(String name) throws IOException {
         JsonNode root = new ObjectMapper()
                 .readTree(

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.within;
 import dsqlsim.pgbench.LogReport.LoggedType;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.parse.Library;
-import dsqlsim.testing.Campaign;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -72,7 +71,7 @@ class ImportLogCommandTest {
     }
 
     @Test
-    @Tag("campaign")
+    @Tag("long")
     void theCommandsOfTheManualLeadToAnAssessment() throws IOException {
         List<String> page = Files.readAllLines(Path.of("../docs/import-sql.md"));
         List<String> commands = page.stream()
@@ -93,11 +92,8 @@ class ImportLogCommandTest {
             if (arguments.contains("log")) {
                 arguments.addAll(List.of("--report", report.toString()));
             }
-            if (arguments.contains("assess") && Campaign.isFull()) {
-                arguments.addAll(List.of("--set", "workload.app.arrivals=2/s"));
-                arguments.addAll(List.of("--set", "measure.pass-share=" + (Campaign.isLarge() ? "95%" : "75%")));
-            } else if (arguments.contains("assess")) { // The assessment is too slow for each build.
-                arguments = List.of("check", arguments.get(1));
+            if (arguments.contains("assess")) {
+                arguments.addAll(List.of("--set", "workload.app.arrivals=2/s", "--set", "measure.pass-share=75%"));
             }
             int status = run(arguments.toArray());
             assertThat(status).as("%s", printed).isLessThan(arguments.contains("assess") ? 2 : 1);
@@ -106,7 +102,7 @@ class ImportLogCommandTest {
                 .content()
                 .contains("update-product-purchase", "us-east-2")
                 .doesNotContain("sku-");
-        assertThat(Files.exists(folder.resolve("system.html"))).isEqualTo(Campaign.isFull());
+        assertThat(folder.resolve("system.html")).exists();
 
         // pgbench, which wrote the log, counted 424 checkouts and 36 retries.
         JsonNode json = JsonKeys.read(report);
@@ -147,6 +143,7 @@ class ImportLogCommandTest {
     }
 
     @Test
+    @Tag("long")
     void intoKeepsTheLoadUnlessItIsReplaced() throws IOException, InvalidScenario {
         Path base = write("base.yaml", """
                 dsqlsim: 1

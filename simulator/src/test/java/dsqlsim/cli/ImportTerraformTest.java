@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.Library;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -284,15 +286,16 @@ class ImportTerraformTest {
     }
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.VERDICTS)
     void everyMergeLoadsKeepsTheTransactionsAndCanBeRepeated() throws Exception {
         assertThat(run(plan(PLANS.getFirst()), "--into", "region-loss").messages())
                 .contains("Changed:");
 
         Random random = new Random(1L + Campaign.firstSeed());
-        for (int i : Campaign.seeds(Campaign.size(3, 150))) {
+        for (int i : Campaign.seeds(3)) {
             String base = Library.NAMES.get(random.nextInt(Library.NAMES.size()));
             Path plan = plan(PLANS.get(i % PLANS.size()));
+            Campaign.input("plan.json", Files.readString(plan));
             InfrastructureRun run = run(plan, "--into", base);
             assertThat(run.status())
                     .as(base + " " + plan + " " + run.messages())
@@ -324,13 +327,13 @@ class ImportTerraformTest {
 
     /** A value of any form in any place must give a scenario or a question, and must not be printed. */
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.VERDICTS)
     void aDamagedPlanNeverCrashesOrLeaks() throws IOException {
         Random random = new Random(2L + Campaign.firstSeed());
         List<String> damage = List.of("\"SECRET-value\"", "null", "[]", "{}", "-1", "true", "[{\"key\": 1}]");
-        for (int i : Campaign.seeds(Campaign.size(12, 600))) {
+        for (int i : Campaign.seeds(12)) {
             JsonNode value = new ObjectMapper().readTree(damage.get(Math.max(0, random.nextInt(12) - 5)));
-            InfrastructureRun run = run(edited(PLANS.get(i % PLANS.size()), root -> {
+            Path damaged = edited(PLANS.get(i % PLANS.size()), root -> {
                 List<JsonNode> resources = root.path(root.has("values") ? "values" : "planned_values")
                         .findValues("values");
                 JsonNode resource = resources.get(random.nextInt(resources.size()));
@@ -339,7 +342,9 @@ class ImportTerraformTest {
                         .filter(each -> !each.getValue().isNull())
                         .forEach(each -> names.add(each.getKey()));
                 ((ObjectNode) resource).set(names.get(random.nextInt(names.size())), value);
-            }));
+            });
+            Campaign.input("plan.json", Files.readString(damaged));
+            InfrastructureRun run = run(damaged);
             assertThat(run.status() == 0 ? run.topology() : run.refusal()).isNotEmpty();
         }
     }

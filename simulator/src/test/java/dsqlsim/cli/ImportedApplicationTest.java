@@ -105,14 +105,19 @@ class ImportedApplicationTest {
     }
 
     @ParameterizedTest
+    @CsvSource({OWN + ", FAIL, PASS", FIRST + ", PASS, FAIL"})
+    void aRegionalEndpointDecidesARecovery(String host, String stopped, String lost) throws IOException {
+        theEndpointAndTheStandbyDecideARecovery(host, "", stopped, lost);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         GLOBAL + ", '', PASS, PASS",
-        OWN + ", '', FAIL, PASS",
         OWN + ", " + FORWARDS + ", FAIL, PASS",
-        FIRST + ", '', PASS, FAIL",
         GLOBAL + ", --value=Service@eu-west-2.size=1, UNKNOWN, UNKNOWN",
         GLOBAL + ", --value=Service@eu-west-2.size=0, FAIL, FAIL"
     })
+    @Tag("long")
     void theEndpointAndTheStandbyDecideARecovery(String host, String option, String stopped, String lost)
             throws IOException {
         InfrastructureRun run = template(naming(host), option);
@@ -280,6 +285,7 @@ class ImportedApplicationTest {
     }
 
     @Test
+    @Tag("long")
     void aSlowCheckOfTheStandbyCountsOnlyIfItMustPassAgain() throws IOException {
         InfrastructureRun run =
                 template(naming(GLOBAL).replace(", EvaluateTargetHealth: true}", "}, HealthCheckId: !Ref Check") + """

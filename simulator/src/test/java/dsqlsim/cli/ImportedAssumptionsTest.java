@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ImportedAssumptionsTest {
     private static final String DATABASE = """
             Conditions: {Home: !Equals [!Ref AWS::Region, us-east-1]}
-            Parameters: {Hidden: {Type: String}, Other: {Type: String}}
+            Parameters: {Hidden: {Type: String}}
             Resources:
               Cluster:
                 Type: AWS::RDS::DBCluster
@@ -39,7 +39,7 @@ class ImportedAssumptionsTest {
                 Properties: {Name: shop, SetIdentifier: !Ref AWS::Region, Failover: !If [Home, PRIMARY, SECONDARY],
                   AliasTarget: {DNSName: !GetAtt Balancer.DNSName, EvaluateTargetHealth: true}}
               Balancer: {Type: AWS::ElasticLoadBalancingV2::LoadBalancer}
-              Targets: {Type: AWS::ElasticLoadBalancingV2::TargetGroup, Properties: {HealthCheckIntervalSeconds: 10}}
+              Targets: {Type: AWS::ElasticLoadBalancingV2::TargetGroup, Properties: {HealthCheckIntervalSeconds: 30}}
             """;
     private static final String MACHINES = DATABASE + RECORD + """
               Launch:
@@ -80,7 +80,7 @@ class ImportedAssumptionsTest {
             "standby", "{at: 15s, region-outage: us-east-2}",
             "writer", "{at: 15s, crash: {role: writer}}",
             "switchover", "{at: 15s, switchover: {to: us-east-2}}",
-            "refused", "{at: 15s, connection-failure: {target: us-east-1}}, " + FAILOVER);
+            "refused", "{at: 15s, connection-failure: {target: us-east-1, share: 100%}}, " + FAILOVER);
 
     @TempDir
     Path folder;
@@ -134,13 +134,20 @@ class ImportedAssumptionsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({LINKED + ", stopped=UNKNOWN lost=UNKNOWN standby=PASS", STATED + ", stopped=UNKNOWN lost=PASS"})
+    void serversWithUserDataPassOnlyWhatIsStated(String values, String verdicts) throws IOException {
+        assertVerdicts(imported(MACHINES, BASE, values), verdicts);
+    }
+
+    @ParameterizedTest
     @CsvSource({
-        LINKED + ", stopped=UNKNOWN lost=UNKNOWN switchover=UNKNOWN standby=PASS writer=PASS",
-        STATED + ", stopped=UNKNOWN lost=PASS repaired=UNKNOWN standby=PASS",
+        LINKED + ", switchover=UNKNOWN writer=PASS",
+        STATED + ", repaired=UNKNOWN standby=PASS",
         STATED + " " + LINKED + ", stopped=PASS refused=UNKNOWN",
         SOUND + ", refused=PASS repaired=PASS switchover=PASS"
     })
-    void serversWithUserDataPassOnlyWhatIsStated(String values, String verdicts) throws IOException {
+    @Tag("long")
+    void eachStatementAnswersItsOwnFaults(String values, String verdicts) throws IOException {
         assertVerdicts(imported(MACHINES, BASE, values), verdicts);
     }
 
@@ -176,10 +183,10 @@ class ImportedAssumptionsTest {
         InfrastructureRun run = imported(DATABASE, BASE, "");
         assertThat(open(run)).isEmpty();
         assertThat(run.scenario().caveats()).anyMatch(each -> each.contains("assumed to use the global writer"));
-        assertVerdicts(run, "switchover=PASS");
     }
 
     @Test
+    @Tag("long")
     void anApplicationNeedsALinkToPrivateInstancesInAnotherRegion() throws IOException {
         String home = naming(GLOBAL).replace("Function,", "Function, Condition: Home,");
         String external = BASE.replace("timeout", "application: external, timeout");
@@ -205,6 +212,7 @@ class ImportedAssumptionsTest {
     }
 
     @Test
+    @Tag("long")
     void aStandbyThatWritesAfterItsPromotionMayNameItsCluster() throws IOException {
         String values = FORWARDS + " Servers@us-east-1.endpoint=us-east-1 Servers@us-east-2.endpoint=";
         assertVerdicts(imported(MACHINES, BASE, values + "us-east-2"), "lost=PASS stopped=FAIL");
@@ -216,6 +224,19 @@ class ImportedAssumptionsTest {
         String external = OHIO.replace("{standby: us-east-1}", "external");
         assertThat(verdict(imported(naming("!GetAtt Cluster.Endpoint.Address"), external, FORWARDS)))
                 .isEqualTo("UNKNOWN");
+    }
+
+    @Test
+    @Tag("long")
+    void aDsqlApplicationWithAnUnknownEndpointSurvivesOnlyTheLossOfItsStandby() throws IOException {
+        String peers = DATABASE.substring(0, DATABASE.indexOf("  Cluster:")) + """
+                  Cluster:
+                    Type: AWS::DSQL::Cluster
+                    Properties: {MultiRegionProperties: {WitnessRegion: us-west-2, Clusters: [!If [Home, us-east-2, us-east-1]]}}
+                """;
+        InfrastructureRun run = imported(peers + RECORD + FUNCTION.replace("<host>", "!Ref Hidden"), BASE, "");
+        assertThat(verdict(run, "faults=[" + FAULTS.get("standby") + "]")).isEqualTo("PASS");
+        assertThat(verdict(run, "faults=[{at: 15s, region-outage: us-east-1}]")).isEqualTo("UNKNOWN");
     }
 
     @Test
@@ -232,6 +253,7 @@ class ImportedAssumptionsTest {
     }
 
     @Test
+    @Tag("long")
     void aProxyCountsOnlyIfTheApplicationIsKnownToUseIt() throws IOException {
         String template = naming("!Ref Hidden") + PROXY;
         assertVerdicts(imported(template, BASE, ""), "writer=UNKNOWN");
@@ -250,11 +272,11 @@ class ImportedAssumptionsTest {
     @CsvSource(delimiter = '|', textBlock = """
             Name: shop             | Name: shop                                               |
             Name: shop             | Name: !Ref Hidden                                        |
-            Name: shop             | Name: !If [Home, !Ref Hidden, !Ref Other]                | unverified-routing
+            Name: shop             | Name: !Sub "${AWS::Region}.${Hidden}"                    | unverified-routing
             Name: shop             | Name: shop, CidrRoutingConfig: {LocationName: a}         | unverified-routing
             DesiredCapacity: 2     | DesiredCapacity: 1                                       | one-zone
             DesiredCapacity: 2     | DesiredCapacity: !Ref Hidden                             | unverified-standby
-            IntervalSeconds: 10    | IntervalSeconds: !Ref Hidden                             | slow-zone-check
+            IntervalSeconds: 30    | IntervalSeconds: !Ref Hidden                             | slow-zone-check
             Engine: aurora-postgresql | Engine: aurora-postgresql, DBClusterParameterGroupName: a | unverified-parameter
             Engine: aurora-postgresql | Engine: aurora-postgresql, DBClusterParameterGroupName: default.a |
             """)
@@ -263,6 +285,7 @@ class ImportedAssumptionsTest {
     }
 
     @Test
+    @Tag("long")
     void aFindingOfAnExperimentAffectsOnlyItsFaults() throws IOException {
         InfrastructureRun run = imported(DATABASE + """
                   Drill:

@@ -9,6 +9,7 @@ import dsqlsim.kit.RunOutcome;
 import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.SearchResult;
 import dsqlsim.report.Verdict;
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -41,7 +42,7 @@ class ImportedVerdictsTest {
     @ParameterizedTest
     @ValueSource(strings = {OPEN, "{modelled: 60%}"})
     void noAssertionOfARunPasses(String imported) {
-        Dsqlsim system = Dsqlsim.yaml(SYSTEM + "faults: [{at: 10s, zone-outage: us-east-1a}]");
+        Dsqlsim system = Dsqlsim.yaml(OneSeed.scenario(SYSTEM + "faults: [{at: 10s, zone-outage: us-east-1a}]"));
         system.run().meetsObjectives().meets("rto < 10m");
         RunOutcome run = system.set("imported", imported).run();
 
@@ -84,6 +85,7 @@ class ImportedVerdictsTest {
     @CsvSource(
             delimiter = '|',
             value = {"{open: []}|PASS", "{modelled: 60%}|UNKNOWN", "{open: [{finding: unknown-property}]}|UNKNOWN"})
+    @Tag("long")
     void aRepairInTimePassesNoRiskStudyOfADoubtedImport(String imported, String status) throws IOException {
         Path file = Files.writeString(
                 folder.resolve("risk.yaml"),

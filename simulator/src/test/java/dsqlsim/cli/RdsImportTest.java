@@ -2,6 +2,7 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -58,7 +59,7 @@ class RdsImportTest {
         "DBInstance, 'MultiAZ: true, DBInstanceClass', RDS Multi-AZ, forceFailover, failover-db-cluster",
         "DBCluster, DBClusterInstanceClass, RDS Multi-AZ cluster, failover-db-cluster, forceFailover"
     })
-    @Tag("slow")
+    @Tag("long")
     void everyDeploymentHasItsNameAndItsDrill(String type, String size, String name, String drill, String other)
             throws IOException {
         Path template = Files.writeString(
@@ -70,7 +71,7 @@ class RdsImportTest {
                 .toString();
         Path out = folder.resolve("out");
 
-        assertThat(printed("run", system)).contains("on " + name + " (", "no backup plan");
+        assertThat(printed(OneSeed.arguments("run", system))).contains("on " + name + " (", "no backup plan");
         assertThat(printed("assess", system, "--rto=5s", "--only=zone", "--until=matrix", "--out=" + out))
                 .contains("on " + name + " (", "without a backup plan");
         assertThat(Files.readString(out.resolve("assessment.md")))

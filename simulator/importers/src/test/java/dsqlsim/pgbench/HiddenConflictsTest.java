@@ -33,7 +33,7 @@ class HiddenConflictsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void joinsAndExpressionsFindTheirRows() throws InvalidScenario {
         for (String sql : """
                 UPDATE account a SET balance = i.stock FROM "Item" i WHERE a.id = # AND i.sku = a.email
@@ -110,13 +110,17 @@ class HiddenConflictsTest {
 
     @Test
     @Tag("slow")
-    void onlyASerializableLogWarnsOfCoarseLocks() {
+    void onlyASerializableLogWarnsOfCoarseLocks() throws InvalidScenario {
         for (String level : List.of("SERIALIZABLE", "REPEATABLE READ")) {
             SampleLog log = new SampleLog();
             for (int i = 0; i < 3; i++) {
                 log.next().run("BEGIN ISOLATION LEVEL " + level).run(UPDATE + i).run("COMMIT");
             }
-            List<String> warnings = SampleLog.imported(log.stderr()).report().warnings();
+            LogImport imported = SampleLog.imported(log.stderr());
+            List<String> warnings = imported.report().warnings();
+            assertThat(imported.scenario("out", null, true).contains("finding: stricter-isolation"))
+                    .as(level)
+                    .isEqualTo(level.equals("SERIALIZABLE"));
             assertThat(warnings.stream().anyMatch(each -> each.contains("can lock pages and whole tables")))
                     .as(level)
                     .isEqualTo(level.equals("SERIALIZABLE"));
@@ -148,11 +152,15 @@ class HiddenConflictsTest {
         assertThat(numbered.report().types())
                 .extracting(LoggedType::name, LoggedType::attempts, LoggedType::abortRate)
                 .containsExactly(tuple("update-account-Item", 40L, 0.5));
-        assertThat(numbered.scenario("out", null, true)).contains("its own round trip");
+        assertThat(numbered.scenario("out", null, true))
+                .contains("its own round trip")
+                .doesNotContainPattern("message: .*batches");
 
         for (String prefix : List.of("", "worker 1/4 ")) {
             LogReport report = session(prefix, batches).report();
             assertThat(report.attempts()).isEqualTo(60);
+            assertThat(session(prefix, batches).scenario("out", null, true))
+                    .containsPattern("omitted-conflicts\\s+affects: conflicts\\s+message: .*batches");
             assertThat(report.warnings())
                     .anyMatch(each -> each.matches("20 statements in autocommit mode.*" + BATCHES + ".*"));
         }

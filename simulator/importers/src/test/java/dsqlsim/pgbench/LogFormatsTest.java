@@ -13,6 +13,9 @@ import dsqlsim.pgbench.LogReport.LoggedType;
 import dsqlsim.pgbench.MigrationReport.TypeAborts;
 import dsqlsim.pgbench.PgbenchImport.SqlFile;
 import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.yaml.Document;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -68,6 +71,7 @@ class LogFormatsTest {
     }
 
     @Test
+    @Tag("long")
     void allFormatsGiveOneScenario() throws InvalidScenario, IOException {
         SampleLog log = sales(200);
         String expected = workload(imported(log.stderr()));
@@ -239,6 +243,7 @@ class LogFormatsTest {
     }
 
     @Test
+    @Tag("long")
     void aLogMayBeCutAtAnyByte() throws IOException {
         SampleLog log = sales(60);
         Random random = new Random(4);
@@ -312,9 +317,11 @@ class LogFormatsTest {
 
     /** If the output depends on no value, then it reveals none. */
     @Test
+    @Tag("long")
+    @Searched(SearchArea.VERDICTS)
     void otherValuesInTheSamePatternGiveTheSameOutput() throws InvalidScenario {
         LogImport plain = imported(sales(200, rank -> "s" + rank, rank -> rank).stderr());
-        Random random = new Random(6);
+        Random random = new Random(6L + Campaign.firstSeed());
         for (int i = 0; i < 4; i++) {
             long salt = random.nextInt(1_000_000);
             LogImport renamed = imported(sales(
@@ -328,6 +335,8 @@ class LogFormatsTest {
     }
 
     @Test
+    @Tag("long")
+    @Searched(SearchArea.VERDICTS)
     void noValueReachesAnOutputHoweverTheLogIsDamaged() throws InvalidScenario {
         SampleLog log = new SampleLog();
         for (String each : """
@@ -362,7 +371,7 @@ class LogFormatsTest {
                             "column \"" + SECRET + "\" does not exist",
                             "SELECT 1 FROM account WHERE email = \"" + SECRET + "\"");
         }
-        Random random = new Random(7);
+        Random random = new Random(7L + Campaign.firstSeed());
         for (String text : List.of(
                 log.stderr(),
                 log.stderr(SampleLog.RDS, false, true),
@@ -375,7 +384,7 @@ class LogFormatsTest {
                         ? text
                         : text.substring(
                                 random.nextInt(text.length() / 2), text.length() - random.nextInt(text.length() / 3));
-                LogImport imported = imported(cut);
+                LogImport imported = imported(Campaign.input("app.log", cut));
                 String output = imported.report() + (imported.isEmpty() ? "" : imported.scenario("out", null, true));
                 assertThat(output.toLowerCase(Locale.ROOT)).doesNotContain(SECRET, "424242");
                 if (i == 0 || !text.contains("logStreamName")) { // An export without its beginning is not JSON.

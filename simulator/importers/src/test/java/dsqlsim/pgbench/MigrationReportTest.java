@@ -268,6 +268,7 @@ class MigrationReportTest {
 
     /** A transaction without client time lasts only as long as DSQL takes, so this compares the replay's latencies with the simulator's. */
     @Test
+    @Tag("long")
     void theReplayAgreesWithTheSimulatorOnShortTransactions() throws InvalidScenario {
         arrivals(4_000, 100, millis -> log.at(millis).run(UPDATE, 1));
         LogImport imported = SampleLog.imported(log.stderr(SampleLog.RDS, true, false));
@@ -287,6 +288,7 @@ class MigrationReportTest {
     }
 
     @Test
+    @Tag("long")
     void theScenarioIsFittedToKeysThatMoveWithTime() throws InvalidScenario {
         arrivals(1_500, 30, millis -> {
             int type = random.nextInt(3);

@@ -105,6 +105,7 @@ class OmittedConflictsTest {
             id bigint primary key default ((random() * ('10000000000'::bigint)::double precision))::bigint ; false
             id serial primary key, n int unique default null                                ; false
             """)
+    @Tag("long")
     void onlySequencesAndRandomValuesAreNewKeys(String columns, boolean mayCollide) throws Exception {
         assertInsert("create table t (label text, " + columns + ");", "(label) values ('new')", mayCollide);
     }
@@ -119,6 +120,7 @@ class OmittedConflictsTest {
             alter table t alter id set default next_id() | (label) values ('new') on conflict (id) do update set label = '' | true
             create sequence other                                                   | values ('new', nextval('s') / 10)    | true
             """)
+    @Tag("long")
     void theLatestDefaultAndTheStatedValueDecide(String change, String values, boolean mayCollide) throws Exception {
         assertInsert("create table t (label text, id serial primary key);" + change + ";", values, mayCollide);
     }
@@ -132,6 +134,7 @@ class OmittedConflictsTest {
             create sequence c maxvalue 5 no cycle                       | default nextval('c')                  | false
             create sequence c maxvalue 5 cycle                          | default nextval('s')                  | false
             """)
+    @Tag("long")
     void aSequenceThatCyclesRepeatsItsKeys(String sequence, String column, boolean mayCollide) throws Exception {
         assertInsert(
                 sequence + "; create table t (label text, id int primary key " + column + ");",
@@ -193,6 +196,7 @@ class OmittedConflictsTest {
 
     @ParameterizedTest
     @CsvSource({"hex, false", "uuid, false", "prefixed, false", "counted, true", "counted for a tenant, true"})
+    @Tag("long")
     void aRandomTextIsNotComputedFromAFeed(String form, boolean mayCollide) throws Exception {
         SampleLog log = new SampleLog();
         for (int i = 0; i < 20; i++) {
@@ -258,6 +262,7 @@ class OmittedConflictsTest {
     }
 
     @Test
+    @Tag("long")
     void theDateOfTheClockEqualsALoggedDate() throws IOException {
         SampleLog log = new SampleLog();
         for (int i = 0; i < 10; i++) {

@@ -7,6 +7,9 @@ import dsqlsim.pgbench.ImportItem.ImportFate;
 import dsqlsim.pgbench.PgbenchImport.SqlFile;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.parse.Library;
+import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -320,13 +323,17 @@ class PgbenchImportTest {
     }
 
     @Test
+    @Tag("long")
+    @Searched(SearchArea.VERDICTS)
     void damagedInputIsReportedWithoutACrash() {
-        Random random = new Random(1);
+        Random random = new Random(1L + Campaign.firstSeed());
         String script = DRAWS
                 + "BEGIN;\n\\if :a > 1\nINSERT INTO item (shop, n) VALUES (:a, :b) ON CONFLICT (shop, n) DO UPDATE SET qty = 1;\n\\endif\nSELECT n FROM item i WHERE i.shop IN (:a, 2) AND n BETWEEN 1 AND :b FOR UPDATE \\gset\n\\sleep 3 ms\nUPDATE sale SET (shop, n) = (1, 2) WHERE id = :a;\nCOMMIT;\n";
-        for (int i = 0; i < Integer.getInteger("dsqlsim.import-runs", 300); i++) {
+        for (int i = 0; i < 300; i++) {
             SqlFile schema = new SqlFile("s", i % 2 == 0 ? SCHEMA : damaged(SCHEMA, random), 1);
             SqlFile file = new SqlFile("t", i % 2 == 0 ? damaged(script, random) : script, 1);
+            Campaign.input("schema.sql", schema.text());
+            Campaign.input("script.sql", file.text());
             assertThatCode(() -> assertThat(new PgbenchImport(List.of(schema), List.of(file), CLOSED).items())
                             .isNotEmpty()
                             .allMatch(each -> each.fate() == ImportFate.EXACT

@@ -72,7 +72,7 @@ class TriggerImportTest {
             after update of shop ROW | COUNT = 1 | update sale set note = 'a' where id = @ | select 1
             after update ROW when (old.shop is distinct from new.shop) | COUNT = 1 | update sale set note = 'a' where id = @ | select 1
             """)
-    @Tag("slow")
+    @Tag("long")
     void aSimpleTriggerAbortsLikeItsStatements(String firing, String body, String statement, String written)
             throws Exception {
         LogImport log = imported(schema(firing, body), statement);
@@ -121,7 +121,7 @@ class TriggerImportTest {
             create table b.total (like total including all); alter function f set search_path = b, public | b.total
             drop function f cascade |
             """)
-    @Tag("slow")
+    @Tag("long")
     void aTriggerFollowsItsOwnFunction(String migration, String conflicting) throws IOException {
         String changes = migration.replace("IDLE", "returns trigger language plpgsql as 'begin return new; end'");
         MigrationReport found = imported(
@@ -141,7 +141,7 @@ class TriggerImportTest {
                 "create function watch(t text) returns void language plpgsql as $$ begin WATCH end $$; select watch('sale')",
                 "create procedure watch(t text) language plpgsql as $$ begin WATCH end $$; do $$ begin call watch('sale'); end $$"
             })
-    @Tag("slow")
+    @Tag("long")
     void aTriggerThatCodeMayCreateIsNotModelledIfItWrites(String code) throws IOException {
         String creation = "; "
                 + code.replace(

@@ -168,13 +168,13 @@ final class DnsRecords {
                     .forEach(each ->
                             sketch.approximate(each, "the sums of the weights are scaled to at most " + WEIGHT_MAX));
         }
-        ResourceAttribute name = records.getFirst().get("name");
-        if (name.value() instanceof UnknownValue) {
+        if (records.getFirst().get("name").value() instanceof UnknownValue first) {
             used.keySet()
                     .forEach(each -> sketch.approximate(
                             each,
                             "records whose name is unknown are assumed to share one name",
-                            each.get("name").value().equals(name.value()) || EndpointHosts.names(name, each),
+                            each.get("name").value() instanceof UnknownValue own
+                                    && own.parts().equals(first.parts()),
                             FindingKind.UNVERIFIED_ROUTING,
                             "that they do"));
         }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.primitives.Ints;
 import dsqlsim.importer.infrastructure.BackupCalendar.BackupSeries;
+import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -67,9 +70,10 @@ class BackupScheduleTest {
 
     /** The oracle works on a circle of 24 hours: it drops overlapped jobs, and tries each hour as the start of a gap. */
     @Test
-    @Tag("slow")
+    @Tag("long")
+    @Searched(SearchArea.VERDICTS)
     void combinedDailyRulesAgreeWithAnHourByHourCount() {
-        Random random = new Random(1);
+        Random random = new Random(1L + Campaign.firstSeed());
         for (int i = 0; i < 15; i++) {
             List<BackupSeries> rules = new ArrayList<>();
             BitSet taken = new BitSet();

@@ -44,7 +44,7 @@ class LogImportTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void ranksKeepTheChanceOfACollisionWithinAndBetweenTypes() {
         List<LongSupplier> laws = List.of(
                 () -> random.nextInt(20),
@@ -219,7 +219,7 @@ class LogImportTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aLoopOfVaryingLengthIsOneTypeWhoseIterationsShareKeys() throws InvalidScenario {
         for (int i = 0; i < 200; i++) {
             log.begin();
@@ -242,7 +242,7 @@ class LogImportTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void keysAreSortedOnlyIfTheApplicationSortsThem() throws InvalidScenario {
         SampleLog unsorted = new SampleLog();
         for (int i = 0; i < 200; i++) {
@@ -362,7 +362,7 @@ class LogImportTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void transactionsBeyondDsqlsLimitsAreListed() throws InvalidScenario {
         String rows = IntStream.range(0, 3001).mapToObj(i -> "(1, " + i + ")").collect(Collectors.joining(", "));
         log.next().run("INSERT INTO doc VALUES " + rows);
