@@ -19,7 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An assumption of an import that can turn a FAIL into a PASS is an open finding, which affects only the runs that depend on it. */
+/**
+ * An assumption of an import that can turn a FAIL into a PASS is an open finding, which affects only the runs that
+ * depend on it.
+ */
 @Tag("slow")
 class ImportedAssumptionsTest {
     private static final String DATABASE = """

@@ -199,7 +199,8 @@ final class ApplicationResources {
             sketch.report(
                     FindingKind.UNVERIFIED_PROBE,
                     source,
-                    "the import does not read the application's health check page. Check that it fails if only the database is down ("
+                    "the import does not read the application's health check page."
+                            + " Check that it fails if only the database is down ("
                             + source.get("probe").flag("deep|shallow") + " states it)");
         }
         return Optional.of(imported(source)

@@ -241,7 +241,8 @@ final class AuroraSettings {
                 sketch.report(
                         FindingKind.NO_FORWARDING,
                         each,
-                        each.region() + " forwards no writes, but all simulated secondaries do. Check that none are sent");
+                        each.region() + " forwards no writes, but all simulated secondaries do."
+                                + " Check that it gets none");
             }
         }
     }

@@ -95,7 +95,10 @@ record DatabaseHosts(SystemSketch sketch) {
                 .toList();
     }
 
-    /** Returns the endpoints that {@code --value} can state. A reader endpoint and a proxy are those of the user's region. */
+    /**
+     * Returns the endpoints that {@code --value} can state. A reader endpoint and a proxy are those of the user's
+     * region.
+     */
     private Stream<String> choices() {
         boolean isAurora = !sketch.database.isDsql();
         return Streams.concat(

@@ -167,7 +167,9 @@ final class DatabaseLinks {
         }
     }
 
-    /** A secondary forwards writes only from its reader endpoint. If no application can name one, nothing is forwarded. */
+    /**
+     * A secondary forwards writes only from its reader endpoint. If no application can name one, nothing is forwarded.
+     */
     void checkForwarding() {
         if (!forwards()) {
             return;
@@ -238,7 +240,8 @@ final class DatabaseLinks {
         boolean leavesRegion = known.stream().anyMatch(each -> !usesOwnCluster(each))
                 || (named.isEmpty() && (byDns || stated.orElse(GLOBAL).equals(GLOBAL)));
         if (hasApplication && leavesRegion) {
-            network.check(named, isImported ? regions.size() > 1 : sketch.endpoints().stream().allMatch(this::hasUsers));
+            boolean isEverywhere = sketch.endpoints().stream().allMatch(this::hasUsers);
+            network.check(named, isImported ? regions.size() > 1 : isEverywhere);
         }
         if (named.isEmpty()) {
             return Optional.empty();

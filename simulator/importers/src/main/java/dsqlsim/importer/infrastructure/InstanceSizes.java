@@ -182,8 +182,8 @@ final class InstanceSizes {
                 sketch.report(
                         each.mayBeIn(primary.region()) ? FindingKind.SMALL_STANDBY : FindingKind.SMALL_SECONDARY,
                         each,
-                        "beside a provisioned writer, a serverless instance is simulated without the time that it needs to grow."
-                                + " Check that its minimum capacity serves the load");
+                        "beside a provisioned writer, a serverless instance is simulated without the time that it"
+                                + " needs to grow. Check that its minimum capacity serves the load");
                 continue;
             }
             InstanceClass own = InstanceClass.of(classOf(each));

@@ -5,7 +5,10 @@ import dsqlsim.importer.infrastructure.DatabaseHosts.NamedEndpoint;
 import dsqlsim.scenario.OpenFinding.AffectedRuns;
 import java.util.List;
 
-/** Reports an application that needs a network link to another region's private instances. The import reads no such link. */
+/**
+ * Reports an application that needs a network link to another region's private instances. The import reads no such
+ * link.
+ */
 record RegionNetwork(SystemSketch sketch) {
     /** Returns true if no link is needed, or if the user has stated it. */
     boolean isLinked() {
@@ -30,8 +33,8 @@ record RegionNetwork(SystemSketch sketch) {
                 FindingKind.UNVERIFIED_NETWORK,
                 staysBeside ? AffectedRuns.CROSS_REGION : AffectedRuns.OTHER_REGION,
                 sketch.firstCluster(),
-                "the application can write to private instances in another region, and the import does not read the network."
-                        + " Check that VPC peering or a transit gateway links the regions ("
+                "the application can write to private instances in another region, and the import does not read"
+                        + " the network. Check that VPC peering or a transit gateway links the regions ("
                         + sketch.firstCluster().get("linked").flag("true") + " states it)");
     }
 

@@ -221,7 +221,10 @@ public final class ResourceInventory {
         }
     }
 
-    /** Reports the unread attributes of each simulated resource, and returns the caveats of those without a finding. Call it last. */
+    /**
+     * Reports the unread attributes of each simulated resource, and returns the caveats of those without a finding.
+     * Call it last.
+     */
     List<String> reportAttributes() {
         List<String> caveats = new ArrayList<>();
         for (CloudResource each : resources) {

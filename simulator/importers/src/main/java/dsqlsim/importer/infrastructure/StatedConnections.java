@@ -4,7 +4,10 @@ import dsqlsim.importer.infrastructure.AttributeValue.TextValue;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads {@code max_connections} from parameter groups. A value that the files leave open is an open finding, and never stops an import. */
+/**
+ * Reads {@code max_connections} from parameter groups. A value that the files leave open is an open finding, and never
+ * stops an import.
+ */
 record StatedConnections(SystemSketch sketch) {
     private static final String PARAMETER = "max_connections";
 
@@ -70,8 +73,8 @@ record StatedConnections(SystemSketch sketch) {
         sketch.report(
                 FindingKind.UNVERIFIED_PARAMETER,
                 owner,
-                "the files do not identify its parameter group, so max_connections and rds.global_db_rpo were not checked ("
-                        + name.flag("ADDRESS|none") + " states it)");
+                "the files do not identify its parameter group, so max_connections and rds.global_db_rpo were not"
+                        + " checked (" + name.flag("ADDRESS|none") + " states it)");
     }
 
     private static ResourceAttribute parameter(CloudResource group) {

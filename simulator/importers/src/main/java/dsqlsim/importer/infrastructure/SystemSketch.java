@@ -118,7 +118,9 @@ final class SystemSketch {
         inventory.mark(resource, ResourceFate.EXACT, result);
     }
 
-    /** Marks a resource as approximated, with a caveat. An assumption that can turn a FAIL into a PASS needs a finding. */
+    /**
+     * Marks a resource as approximated, with a caveat. An assumption that can turn a FAIL into a PASS needs a finding.
+     */
     void approximate(CloudResource resource, String assumption) {
         inventory.mark(resource, ResourceFate.APPROXIMATED, assumption);
         caveats.add(assumption);

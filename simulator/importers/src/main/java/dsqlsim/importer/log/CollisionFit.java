@@ -66,7 +66,10 @@ public final class CollisionFit {
         this.allowsBursts = allowsBursts;
     }
 
-    /** Keeps the best keys of all rounds, and returns a warning for each type that still differs. Those of too few aborts also go to a list. */
+    /**
+     * Keeps the best keys of all rounds, and returns a warning for each type that still differs. Those of too few
+     * aborts also go to a list.
+     */
     public List<String> run(List<String> omittedConflicts) throws InvalidScenario {
         List<TypeFit> fits = simulate();
         List<TypeFit> best = fits;

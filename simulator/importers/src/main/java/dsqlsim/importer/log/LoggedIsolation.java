@@ -73,7 +73,10 @@ public final class LoggedIsolation {
         return level.equals(READ_COMMITTED) && counts.getOrDefault(UNSTATED, 0L) > counts.getOrDefault(level, 0L);
     }
 
-    /** Adds a caveat for each level besides the chosen one, with the types that use it and can abort. Returns those of too few aborts. */
+    /**
+     * Adds a caveat for each level besides the chosen one, with the types that use it and can abort. Returns those of
+     * too few aborts.
+     */
     public List<String> addOtherLevels(List<String> caveats, String chosen, Collection<ObservedType> types) {
         List<String> ofStricter = new ArrayList<>();
         if (chosen.equals(SERIALIZABLE)) {

@@ -126,7 +126,9 @@ record ImportDoubts(FinishedRun run) {
                         .anyMatch(each -> !each.region().equals(primary));
     }
 
-    /** Returns true if the first region is lost for the rest of the run, so that its application writes nothing more. */
+    /**
+     * Returns true if the first region is lost for the rest of the run, so that its application writes nothing more.
+     */
     private boolean leavesLostRegion() {
         return losesOnlyRegions()
                 && !run.scenario().faults().stream().allMatch(FaultTrait.ORDER::holdsFor)
