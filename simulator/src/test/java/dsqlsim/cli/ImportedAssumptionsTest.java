@@ -60,6 +60,7 @@ class ImportedAssumptionsTest {
     private static final String GLOBAL = "shop.global-g1.global.rds.amazonaws.com";
     private static final String FORWARDS = "Cluster@us-east-2.enable_global_write_forwarding=true";
     private static final String STATED = "Servers@us-east-1.endpoint=global Servers@us-east-2.endpoint=global";
+    private static final String OWN = "Servers@us-east-1.endpoint=us-east-1 Servers@us-east-2.endpoint=us-east-2";
     private static final String LINKED = "Cluster@us-east-1.linked=true";
     private static final String SOUND = STATED + " " + LINKED + " Record@us-east-1.probe=deep";
     private static final String BASE = """
@@ -146,8 +147,10 @@ class ImportedAssumptionsTest {
     @CsvSource({
         LINKED + ", switchover=UNKNOWN writer=PASS",
         STATED + ", repaired=UNKNOWN standby=PASS",
-        STATED + " " + LINKED + ", stopped=PASS refused=UNKNOWN",
-        SOUND + ", refused=PASS repaired=PASS switchover=PASS"
+        STATED + " " + LINKED + ", stopped=PASS",
+        OWN + ", refused=UNKNOWN",
+        OWN + " Record@us-east-1.probe=deep, refused=PASS",
+        SOUND + ", repaired=PASS switchover=PASS"
     })
     @Tag("long")
     void eachStatementAnswersItsOwnFaults(String values, String verdicts) throws IOException {
