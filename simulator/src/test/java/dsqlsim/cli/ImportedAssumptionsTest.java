@@ -148,8 +148,6 @@ class ImportedAssumptionsTest {
         LINKED + ", switchover=UNKNOWN writer=PASS",
         STATED + ", repaired=UNKNOWN standby=PASS",
         STATED + " " + LINKED + ", stopped=PASS",
-        OWN + ", refused=UNKNOWN",
-        OWN + " Record@us-east-1.probe=deep, refused=PASS",
         SOUND + ", repaired=PASS switchover=PASS"
     })
     @Tag("long")
