@@ -155,6 +155,15 @@ class ImportedAssumptionsTest {
         assertVerdicts(imported(MACHINES, BASE, values), verdicts);
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', UNKNOWN", "Record@us-east-1.probe=deep, PASS"})
+    @Tag("long")
+    void usersLeaveAFailedDatabaseOnlyWithADeepProbe(String probe, String expected) throws IOException {
+        InfrastructureRun run = imported(MACHINES, BASE.replace("260s", "500s").replace("4m", "7m"), OWN + " " + probe);
+        assertThat(verdict(run, "application.keep-alive=60s", "faults=[" + FAULTS.get("refused") + "]"))
+                .isEqualTo(expected);
+    }
+
     @Test
     void anUnreadEndpointIsOpenUntilTheScenarioStatesIt() throws IOException {
         assertThat(imported(MACHINES, BASE, "").messages())
