@@ -194,7 +194,7 @@ class ScreenAgreementTest {
     /** The start uses between a part and all of the burst allowance, and a whole pool takes up to two minutes at the rate limit. */
     private static String refillingSystem(SplittableRandom random, int number) {
         boolean standby = number % 4 != 3;
-        int rate = random.nextInt(120, 300);
+        int rate = random.nextInt(120, 2_000);
         int pool = (int) (rate * random.nextDouble(0.6, 1.2));
         int rto = random.nextInt(10, 70);
         return String.join(
@@ -224,7 +224,7 @@ class ScreenAgreementTest {
                         : number % 20 < 10 ? 0 : random.nextInt(regional ? 3 : TOPOLOGIES.size()));
         boolean dsql = topology.startsWith("dsql");
         boolean standby = topology.contains("us-east-2");
-        int rate = random.nextInt(120, 300);
+        int rate = random.nextInt(120, 2_000);
         // A weak limit needs long transactions, or its pool would be too small to be scaled.
         int workMillis = weakness.equals("small-pool") || weakness.equals("quota") ? 200 : 10;
         int tight = (int) (rate * (workMillis + (dsql && standby ? 35 : 10)) / 1e3 * random.nextDouble(1.05, 1.35));
