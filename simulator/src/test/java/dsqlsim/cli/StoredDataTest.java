@@ -44,7 +44,6 @@ import tools.jackson.databind.JsonNode;
 @Tag("slow")
 class StoredDataTest {
     private static final Pattern ARGUMENT = Pattern.compile("'([^']*)'|\\S+");
-    private static final Pattern MODEL = Pattern.compile("\"model\" ?: ?\"(\\w{12})\"");
 
     /** The folder of a search does not store these parts of its report. */
     private static final String SEARCH_EXPLANATIONS =
@@ -69,26 +68,18 @@ class StoredDataTest {
         List<String> arguments = arguments(command);
         Path folder = FOLDER.resolve(arguments.contains("--out") ? arguments.get(arguments.indexOf("--out") + 1) : "-");
         Map<Path, String> before = contents(folder);
-        String storedText = String.join("\n", before.values());
-        boolean sameModel = storedText.contains(ModelId.current());
+        boolean sameModel = String.join("\n", before.values()).contains(ModelId.current());
         List<String> kept = document == null ? List.of() : arguments(document);
         // A command can rewrite the reports in its folder.
         Path stored = kept.isEmpty() ? null : Files.copy(FOLDER.resolve(kept.get(0)), FOLDER.resolve("stored.json"));
 
-        boolean resumable = status.equals("resumes");
-        boolean refused = status.equals("2")
-                || (resumable && !(sameModel && storedText.contains('"' + ProgramVersion.NUMBER + '"')));
-        String expected = refused ? "2" : resumable ? "0" : status;
-        String output = exitsWith(expected, command + (stored == null ? "" : " --json now.json"));
+        boolean refused = status.equals("2");
+        String output = exitsWith(status, command + (stored == null ? "" : " --json now.json"));
 
         if (refused || (!before.isEmpty() && arguments.get(0).equals("run"))) {
             assertThat(contents(folder).equals(before))
                     .as("whether the folder is unchanged")
                     .isTrue();
-        }
-        if (resumable && refused) {
-            assertThat(output).contains(sameModel ? "with the same model" : "different model", model(storedText));
-            return;
         }
         if (!before.isEmpty() && !refused) {
             assertThat(output.contains("different model"))
@@ -208,7 +199,7 @@ class StoredDataTest {
         unpack(commit);
         exitsWith(
                 "0",
-                "check " + String.join(" ", files("([^/]*|(bundled|assess-.*|search-.*|review)/.*)(?<!stack)\\.yaml")));
+                "check " + String.join(" ", files("([^/]*|(bundled|assess-.*|search-.*|review|.*counterexamples)/.*)(?<!stack)\\.yaml")));
         for (String file : files("settings.txt")) {
             assertThat(Files.readAllLines(FOLDER.resolve(file)))
                     .allMatch(id -> Ledger.ids().contains(id) || RetiredSettings.IDS.contains(id));
@@ -276,14 +267,65 @@ class StoredDataTest {
         assertThat(junitCases("now.xml")).isNotEmpty().isEqualTo(stored);
     }
 
-    @Test
-    void aReviewKeepsItsFilesAndJunitCases() throws IOException {
-        unpack("54d799df");
+    @ParameterizedTest
+    @ValueSource(strings = {"54d799df", "875074b6"})
+    void aReviewKeepsItsFilesAndJunitCases(String commit) throws IOException {
+        unpack(commit);
         List<String> files = files("review/.*");
         List<String> stored = junitCases("review/junit.xml");
         exitsWith("1", "assess today.yaml dsql.yaml --only zone --out review --junit now.xml");
         assertThat(junitCases("now.xml")).isNotEmpty().isEqualTo(stored);
         assertThat(files("review/.*")).containsAll(files);
+    }
+
+    @Test
+    void aReviewDrawsItsPhases() throws IOException {
+        unpack("875074b6");
+        exitsWith("1", "assess today.yaml dsql.yaml --only zone --out review --html now.html");
+        assertThat(FOLDER.resolve("now.html")).content().containsPattern("class=\"part p\\d\"></i>DNS update 17\\.7\\hs");
+    }
+
+    /** With this build's model in the plan, only the version can refuse the runs. */
+    @Test
+    void anUnfinishedStudyOfAnotherVersionIsNotContinued() throws IOException {
+        unpack("54d799df");
+        edit("study-half/study.json", "d56bb75a45c9", ModelId.current());
+        Map<Path, String> stored = contents(FOLDER.resolve("study-half"));
+        assertThat(exitsWith("2", "sweep scenario.yaml --vary membership.detect=2s,3s --repeat 10 --out study-half"))
+                .contains("0.13.0", "with the same model");
+        assertThat(contents(FOLDER.resolve("study-half"))).isEqualTo(stored);
+    }
+
+    /** Only the confirmation of a miss has a worst run. */
+    @ParameterizedTest
+    @ValueSource(strings = {"result.json", "unlucky-result.json"})
+    void aResultKeepsItsConfirmation(String file) throws Exception {
+        unpack("875074b6");
+        Files.copy(FOLDER.resolve(file), FOLDER.resolve("stored.json"));
+        Files.writeString(
+                FOLDER.resolve("now.json"), ResultJson.write(ResultJson.read(Files.readString(FOLDER.resolve(file)))));
+        keepsValues(List.of("/verdict", "/confirmation"));
+    }
+
+    @Test
+    void aNewConfirmationHasTheStoredKeys() throws IOException {
+        unpack("875074b6");
+        exitsWith("0", "run scenario.yaml --set measure.pass-share=75% --json now.json");
+        SortedSet<String> stored = JsonKeys.ofDocument(FOLDER.resolve("result.json"));
+        stored.removeIf(key -> !key.startsWith(".confirmation"));
+        assertThat(JsonKeys.ofDocument(FOLDER.resolve("now.json"))).containsAll(stored);
+    }
+
+    /** The first run of the second seed has no duplicate, as after a correction of the model. A further seed must then find one. */
+    @ParameterizedTest
+    @CsvSource({"500304, retry, 1, failed", "3, retry, 1, failed", "500304, stop, 0, passed"})
+    void aKeptCounterexampleFailsUntilItsCauseIsFixed(int seed, String unknown, String status, String outcome)
+            throws IOException {
+        unpack("875074b6");
+        edit("wallet.counterexamples/region-4eb0dbfc.yaml", "seed: 500304", "seed: " + seed);
+        edit("wallet.yaml", "unknown: retry", "unknown: " + unknown);
+        exitsWith(status, "explore wallet.yaml --objectives --kinds region --runs 1 --json now.json");
+        assertThat(read("now.json").requiredAt("/kept/" + outcome).asInt()).isOne();
     }
 
     @Test
@@ -461,10 +503,6 @@ class StoredDataTest {
                 .results()
                 .map(each -> each.group(1) == null ? each.group() : each.group(1))
                 .toList();
-    }
-
-    private static String model(String text) {
-        return MODEL.matcher(text).results().findFirst().orElseThrow().group(1);
     }
 
     private static JsonNode read(String file) throws IOException {
