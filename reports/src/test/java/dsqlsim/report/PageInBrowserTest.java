@@ -62,6 +62,7 @@ class PageInBrowserTest {
     }
 
     @Test
+    @Tag("long")
     void theVisibleChartsAreDrawnWithoutATimer() throws IOException {
         String count = "addEventListener('DOMContentLoaded', () =>"
                 + " window.early = document.querySelectorAll('#charts > figure svg').length)";
@@ -71,6 +72,7 @@ class PageInBrowserTest {
     }
 
     @Test
+    @Tag("long")
     void aPointerOverAChartIsToldTheFigures() throws IOException {
         browser.open(PAGE, 1280);
         WebElement chart = browser.driver.findElement(By.id("throughput"));
@@ -82,6 +84,7 @@ class PageInBrowserTest {
     }
 
     @Test
+    @Tag("long")
     void theLeadersHaveALegend() throws IOException {
         browser.open(PAGE, 1280);
         assertThat((String) browser.run("return document.getElementById('lanes').textContent"))
@@ -89,6 +92,7 @@ class PageInBrowserTest {
     }
 
     @Test
+    @Tag("long")
     void theTicksOfALongRunDifferAtEveryZoom() throws IOException {
         browser.open(PAGE.replaceFirst("\"from\":[0-9.]+", "\"from\":158000"), 1280);
         browser.run("echarts.getInstanceByDom(document.getElementById('latency'))"
@@ -100,6 +104,7 @@ class PageInBrowserTest {
     }
 
     @Test
+    @Tag("long")
     void theMeanAbortRateStaysInAZoomWithinItsPeriod() throws IOException {
         browser.open(
                 PAGE.replaceFirst("\"levels\":\\[.*?],\"events\"", "\"levels\":[[0,50,0.01,\"\"]],\"events\""), 1280);
@@ -111,6 +116,7 @@ class PageInBrowserTest {
     }
 
     @Test
+    @Tag("long")
     void theSliderGoesThroughTime() throws IOException {
         browser.open(PAGE, 1280);
         browser.driver.findElement(By.cssSelector("#places summary")).click();
@@ -129,6 +135,7 @@ class PageInBrowserTest {
     }
 
     @Test
+    @Tag("long")
     void aTransactionIsFollowedStepByStep() throws IOException {
         browser.open(PAGE, 1280);
         browser.driver.findElement(By.cssSelector("#lens summary")).click();
@@ -146,6 +153,7 @@ class PageInBrowserTest {
     }
 
     @Test
+    @Tag("long")
     void darkAndPrintedItIsReadable() throws IOException {
         browser.open(PAGE, 1280);
         browser.show("screen", "dark");
@@ -172,6 +180,7 @@ class PageInBrowserTest {
     }
 
     @Test
+    @Tag("long")
     void whoDoesNotSeeOrDoesNotClickCanReadIt() throws IOException {
         for (String page : PAGES) {
             for (String scheme : List.of("light", "dark")) {
@@ -186,6 +195,7 @@ class PageInBrowserTest {
     }
 
     @Test
+    @Tag("long")
     void aHostileScenarioDoesNothing() throws IOException {
         browser.open(HtmlReport.render(HostileSample.result()), 1280);
         assertThat(browser.driver.getTitle()).contains("</script><script>").isNotEqualTo("owned");

@@ -48,14 +48,14 @@ class SharedAnswerTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theSameResultIsTheSameBytes() {
         assertThat(ReportFormat.PICTURE.bytes(Sample.regionIsolation()))
                 .isEqualTo(ReportFormat.PICTURE.bytes(Sample.regionIsolation()));
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void anyResultHasAPicture() throws IOException {
         assertThat(picture(Sample.empty()).getWidth()).isEqualTo(2400);
         assertThat(picture(HostileSample.result()).getWidth()).isEqualTo(2400);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dsqlsim.report.ResultJson;
-import dsqlsim.testing.Campaign;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -76,18 +75,16 @@ class AssessCommandTest {
     }
 
     @Test
-    @Tag("campaign")
+    @Tag("long")
     void aFolderIsTheSameForAnyThreadsAndAfterAnInterruption() throws IOException {
         Path one = folder.resolve("one");
         Path several = folder.resolve("several");
         assertThat(assess("--out", one.toString(), "--threads", "1")).as(errors).isEqualTo(1);
         String first = printed;
         Map<String, String> expected = files(one);
-        if (Campaign.isFull()) {
-            assertThat(assess("--out", folder.resolve("fresh").toString(), "--threads", "3"))
-                    .isEqualTo(1);
-            assertThat(files(folder.resolve("fresh"))).isEqualTo(expected);
-        }
+        assertThat(assess("--out", folder.resolve("fresh").toString(), "--threads", "3"))
+                .isEqualTo(1);
+        assertThat(files(folder.resolve("fresh"))).isEqualTo(expected);
 
         // An interrupted folder has its plan, half of the runs, and one run that was cut off.
         Files.createDirectories(several.resolve("runs"));
@@ -119,6 +116,7 @@ class AssessCommandTest {
     }
 
     @Test
+    @Tag("long")
     void everyFormatHasTheFindingAndKeepsTextAsText() throws Exception {
         Path out = folder.resolve("out");
         assertThat(assess("--out", out.toString(), "--architectures", "multi-az", "--owner", MARKUP))

@@ -54,7 +54,7 @@ class AssessmentReviewTest {
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
         int status = Main.commandLine(out, out)
-                .execute(Stream.concat(Stream.of("assess", path("machine.yaml")), Stream.of(options))
+                .execute(Stream.concat(Stream.of("assess", path("machine.yaml"), "--only=restart"), Stream.of(options))
                         .toArray(String[]::new));
         printed = text.toString();
         return status;

@@ -64,6 +64,7 @@ class AssessmentStagesTest {
     }
 
     @Test
+    @Tag("long")
     void theAdviceHasTheRemediesOfRisks() throws Exception {
         assess(
                 "--until advice --only region --set backup.data-size=5GB --set operator.decision-time=2m --json @risks.json");
@@ -137,6 +138,7 @@ class AssessmentStagesTest {
     }
 
     @Test
+    @Tag("long")
     void everyStageIsSavedBeforeTheAnnualRisk() throws IOException {
         List<String> saved = new ArrayList<>();
         assess("--only surge --until matrix --json @plain.json");
@@ -151,6 +153,7 @@ class AssessmentStagesTest {
     }
 
     @Test
+    @Tag("long")
     void aStreamGetsOnlyTheLastStage() throws IOException {
         assertThat(assess("--only surge --json -")).isZero();
         assertThat(errors).doesNotContain("saved the");

@@ -6,6 +6,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dsqlsim.report.ResultJson;
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -56,7 +57,7 @@ class CompareCommandsTest {
     @BeforeEach
     void writeScenario() throws IOException {
         Path file = folder.resolve("two.yaml");
-        Files.writeString(file, TEXT);
+        Files.writeString(file, OneSeed.scenario(TEXT));
         two = file.toString();
         json = folder.resolve("out.json");
     }
@@ -106,7 +107,7 @@ class CompareCommandsTest {
                         "--load=2/s",
                         "--rto=1s",
                         "--architectures=aurora-global",
-                        "--repeat=1",
+                        "--set=" + OneSeed.OVERRIDE,
                         "--set=compare.decision-time=5s",
                         "--json=" + json))
                 .isOne();
@@ -122,7 +123,7 @@ class CompareCommandsTest {
             "--set",
             "duration=60s",
             "--set",
-            "repeat=1",
+            OneSeed.OVERRIDE,
             "--set",
             "compare.decision-time=5s",
             "--set",
@@ -242,6 +243,7 @@ class CompareCommandsTest {
     // ---- assumptions --impact
 
     @Test
+    @Tag("long")
     void impactWritesWhatItsSchemaSays() throws IOException {
         Path markdown = folder.resolve("out.md");
         assertThat(run(

@@ -99,6 +99,7 @@ class DesignReviewTest {
     }
 
     @Test
+    @Tag("long")
     void thePicturesTakeNoFurtherRun() throws IOException {
         assertThat(assess("@slow.yaml --only instance --until matrix --quiet --json @slow.json"))
                 .isEqualTo(1);
@@ -119,6 +120,7 @@ class DesignReviewTest {
 
     /** Each design recovers in time, but the default health check of the load balancer takes 35 to 65 s. */
     @Test
+    @Tag("long")
     void anAssumptionThatFailsEveryDesignOpensTheHeadline() throws IOException {
         String hosted = SYSTEM.replace("external", "{standby: none}")
                 .replace("3/s", "6/s")
@@ -134,6 +136,7 @@ class DesignReviewTest {
     }
 
     @Test
+    @Tag("long")
     void anEditRunsOneDesignAgainAndDeletesNothing() throws IOException {
         assertThat(assess(REVIEW)).isEqualTo(1);
         String first = Files.readString(folder.resolve("out/review.json"));
@@ -160,6 +163,7 @@ class DesignReviewTest {
     }
 
     @Test
+    @Tag("long")
     void aRowThatOneDesignLacksIsNotTested() throws IOException {
         Files.writeString(
                 folder.resolve("fast.yaml"), SYSTEM + "faults: [{id: own, at: 10s, for: 2s, crash: {role: writer}}]\n");
@@ -173,6 +177,7 @@ class DesignReviewTest {
     }
 
     @Test
+    @Tag("long")
     void onlyKeysWithoutARowOfTheirOwnAreListedAsKeys() throws IOException {
         Files.writeString(
                 folder.resolve("fast.yaml"),
@@ -194,6 +199,7 @@ class DesignReviewTest {
     }
 
     @Test
+    @Tag("long")
     void aPortKeepsEveryCommentAndShowsItsInstanceSize() throws IOException {
         Files.writeString(folder.resolve("noted.yaml"), """
                 # note-a
@@ -266,6 +272,7 @@ class DesignReviewTest {
     }
 
     @Test
+    @Tag("long")
     void theConditionsNameAnObjectiveThatOnlyLeavesOut() throws IOException {
         String both = SYSTEM.replace("objectives: {", "objectives: {region: {rto: 5m}, ");
         Files.writeString(folder.resolve("slow.yaml"), both);
@@ -303,6 +310,7 @@ class DesignReviewTest {
     }
 
     @Test
+    @Tag("long")
     void equalValuesMayBeWrittenDifferently() throws IOException {
         Files.writeString(
                 folder.resolve("fast.yaml"),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import dsqlsim.cli.DocumentedPage.Shown;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullCheck;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,15 +17,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Commands of the documentation print what stands beside them. {@code -Ddsqlsim.update=true} writes the outputs anew; what takes long
- * is run with {@code -Ddsqlsim.docs=true} or by {@code .ci/full}. {@code -Ddsqlsim.pages=A.md,B.md} runs all commands of only those pages.
+ * Each command in the manual prints the output that its page shows. The gate runs a sample, and {@code .ci/full} runs all commands.
+ *
+ * <p>{@code -Ddsqlsim.update=true} renews the outputs of the quick commands. {@code -Ddsqlsim.docs=true} selects all commands, and
+ * {@code -Ddsqlsim.pages=A.md,B.md} selects all commands of those pages.
  */
 @Tag("slow")
 class DocumentedOutputsTest {
     private static final boolean UPDATE = Boolean.getBoolean("dsqlsim.update");
     private static final List<String> PAGES =
             Splitter.on(',').omitEmptyStrings().splitToList(System.getProperty("dsqlsim.pages", ""));
-    private static final boolean ALL = Boolean.getBoolean("dsqlsim.docs") || !PAGES.isEmpty() || Campaign.isFull();
+    private static final boolean ALL = Boolean.getBoolean("dsqlsim.docs") || !PAGES.isEmpty();
+
+    /** The gate runs the quick commands of these pages. */
+    private static final List<String> SAMPLE = List.of("results.md", "import-infrastructure.md");
 
     private static final Pattern WALL_TIME = Pattern.compile("(?<=simulated.{0,20} in )[0-9.]+ s");
     /** Where the part of a line ends that stays when figures change. */
@@ -33,7 +39,7 @@ class DocumentedOutputsTest {
     private final Map<List<String>, List<String>> printed = new LinkedHashMap<>();
 
     @Test
-    @Tag("campaign")
+    @Tag("sampled")
     void commandsPrintWhatStandsBesideThem() throws IOException {
         List<String> problems = new ArrayList<>();
         try (CommandSession session = new CommandSession()) {
@@ -48,6 +54,15 @@ class DocumentedOutputsTest {
             }
         }
         assertThat(problems).as("to renew the outputs, run .ci/renew outputs").isEmpty();
+    }
+
+    /** A command can read the files of an earlier one, so {@code .ci/full} runs the sample again. */
+    private static boolean isSelected(DocumentedPage page, DocumentedCommand command) {
+        if (ALL || FullCheck.isRunning()) {
+            return true;
+        }
+        return isQuick(command)
+                && (UPDATE || SAMPLE.contains(page.file.getFileName().toString()));
     }
 
     private static boolean isQuick(DocumentedCommand command) {
@@ -65,7 +80,7 @@ class DocumentedOutputsTest {
         List<Shown> changed = new ArrayList<>();
         List<List<String>> anew = new ArrayList<>();
         for (Shown shown : page.outputs) {
-            if (!ALL && !isQuick(shown.command())) {
+            if (!isSelected(page, shown.command())) {
                 continue;
             }
             List<String> arguments = shown.command().arguments();

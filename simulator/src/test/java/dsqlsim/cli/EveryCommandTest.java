@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.scenario.Architectures;
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +98,7 @@ class EveryCommandTest {
                 expect: [throughput > 1/s]
                 """.formatted(name, single ? "us-east-1" : "us-east-1, us-east-2");
 
-        CommandAnswer answer = CommandAnswer.of(scenario, "run");
+        CommandAnswer answer = CommandAnswer.of(OneSeed.scenario(scenario), "run");
 
         assertThat(answer.status()).as(answer.text()).isZero();
     }

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.parse.ScenarioReader;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullCheck;
+import dsqlsim.testing.OneSeed;
 import dsqlsim.yaml.Document;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -76,6 +77,7 @@ class FileNamesTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(
             strings = {
                 "check FILE",
@@ -94,16 +96,16 @@ class FileNamesTest {
                 "init shop @注文.yaml",
             })
     void commandsAcceptANameThatIsNotAscii(String line) throws IOException {
-        write("b.yaml", UNNAMED);
+        write("b.yaml", OneSeed.scenario(UNNAMED));
         assertThat(run(line.replace("FILE", writeNonAscii())))
                 .as(printed.toString())
                 .isLessThan(2);
     }
 
     @Test
-    @Tag("campaign")
+    @Tag("sampled")
     void assessAcceptsSuchANameAndKeepsTheCommentOfAChangedLine() throws IOException {
-        String rows = Campaign.isFull() ? "" : " --only zone --until advice";
+        String rows = FullCheck.isRunning() ? "" : " --only zone --until advice";
         assertThat(run("assess " + writeNonAscii() + " --out @o --json @o/assessment.json" + rows))
                 .as(printed.toString())
                 .isOne();
@@ -169,7 +171,7 @@ class FileNamesTest {
 
     /** The build gives the tests a UTF-8 locale, which such a name needs. */
     private String writeNonAscii() throws IOException {
-        write("_système注文.yaml", UNNAMED);
+        write("_système注文.yaml", OneSeed.scenario(UNNAMED));
         return "@_système注文.yaml";
     }
 

@@ -2,6 +2,7 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * No cost grows faster than its job. Each test counts the operations of a command at one size, and at four times that size. A linear
  * method then does four times the work, and a quadratic one sixteen times. {@code -Ddsqlsim.growth=5} multiplies the sizes.
  */
-@Tag("slow")
+@Tag("long")
 class GrowthTest {
     private static final int SCALE = Integer.getInteger("dsqlsim.growth", 1);
     private static final int GROWTH_MAX = 10;
@@ -135,14 +136,14 @@ class GrowthTest {
     }
 
     private static Map<String, String> scenario(int seconds, String topology, String workloads, String faults) {
-        return Map.of("s.yaml", """
+        return Map.of("s.yaml", OneSeed.scenario("""
                 dsqlsim: 1
                 duration: %ss
                 topology: {%s}
                 workload: [%s]
                 faults: [%s]
                 objectives: {rto: 60s, rpo: 0s}
-                """.formatted(seconds, topology, workloads, faults));
+                """.formatted(seconds, topology, workloads, faults)));
     }
 
     private static String list(int n, IntFunction<String> item) {

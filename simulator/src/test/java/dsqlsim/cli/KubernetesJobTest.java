@@ -2,7 +2,6 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +15,7 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** The jobs of the manifest for Kubernetes, whose pods are processes of this machine here: smaller, and in two parts. */
-@Tag("slow")
+@Tag("long")
 class KubernetesJobTest {
     private static final Path MANIFEST = Path.of("release", "kubernetes.yaml");
 
@@ -24,7 +23,6 @@ class KubernetesJobTest {
     private Path folder;
 
     @Test
-    @FullOnly
     void podsShareAStudyAndOnePutsItTogether() throws Exception {
         List<List<String>> jobs = new ArrayList<>();
         for (Object each : new Load(LoadSettings.builder().build()).loadAllFromString(Files.readString(MANIFEST))) {

@@ -126,7 +126,7 @@ class LimitsPageTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aQueueThatTheHeapCannotHoldEndsTheRunByName() throws Exception {
         Path scenario =
                 Files.writeString(folder.resolve("a.yaml"), BASE + "faults: [{at: 1s, load: {factor: x500000}}]");

@@ -72,6 +72,7 @@ class MissingFactsTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({
         "assess;--only=zone;--until=matrix;--set=measure.pass-share=75%",
         "compare;--architectures=rds-multi-az",
@@ -94,6 +95,7 @@ class MissingFactsTest {
     }
 
     @Test
+    @Tag("long")
     void aFindingDoesNotRepeatTheReasonOfItsRow() throws IOException {
         Answer answer = execute(TWO_OBSTACLES, "assess;--only=zone;--until=matrix;--set=objectives.zone.rto=2m");
 

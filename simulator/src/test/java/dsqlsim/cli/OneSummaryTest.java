@@ -11,6 +11,7 @@ import dsqlsim.render.summary.Summarizer;
 import dsqlsim.render.summary.Summary;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.sensitivity.CauseReplay;
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -44,6 +45,7 @@ class OneSummaryTest {
     private JsonNode web;
 
     @Test
+    @Tag("long")
     void ofAnOutageWithASettingWithoutEffect() throws Exception {
         Summary summary = statedEverywhere(REGIONS + """
                 faults: [{at: 8s, region-outage: us-east-2}]
@@ -54,6 +56,7 @@ class OneSummaryTest {
     }
 
     @Test
+    @Tag("long")
     void ofAnOpenOutage() throws Exception {
         Summary summary = statedEverywhere(REGIONS + "faults: [{at: 5s, for: 5s, partition: {isolate: [us-east-1]}}]");
         assertThat(summary.text()).contains("membership.stable-time");
@@ -72,6 +75,7 @@ class OneSummaryTest {
     }
 
     @Test
+    @Tag("long")
     void ofAnEstimate() throws Exception {
         Summary summary = statedEverywhere("""
                 duration: 5s
@@ -86,7 +90,7 @@ class OneSummaryTest {
     void aGeneralLimitIsNeverDroppedSilently() throws IOException {
         String file = Files.writeString(
                         folder.resolve("limit.yaml"),
-                        "dsqlsim: 1\n" + REGIONS + "faults: [{at: 8s, region-outage: us-east-2}]")
+                        OneSeed.scenario("dsqlsim: 1\n" + REGIONS + "faults: [{at: 8s, region-outage: us-east-2}]"))
                 .toString();
         Path junit = folder.resolve("junit.xml");
         StringWriter err = new StringWriter();

@@ -120,6 +120,7 @@ class OutputRuleTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(
             strings = {
                 "run @tiny.yaml --out @o --share @s --history @h.edn --trace @t --shiviz @v --sequence @q --transaction-log @l",

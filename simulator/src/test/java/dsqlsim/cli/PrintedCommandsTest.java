@@ -47,6 +47,7 @@ class PrintedCommandsTest {
     private record CopiedCommands(List<String> terminal, List<String> page, JsonNode json) {}
 
     @Test
+    @Tag("long")
     void theExactRunOfAnEstimateKeepsTheArchitectureAndTheRegion() throws Exception {
         CopiedCommands copied =
                 copy("run FILE --as aurora-global:US-EAST-2 --estimate --set workload.app.arrivals=400/s"
@@ -71,6 +72,7 @@ class PrintedCommandsTest {
     }
 
     @Test
+    @Tag("long")
     void theRowsOfADiff() throws Exception {
         CopiedCommands copied = copy("diff FILE FILE" + QUESTION);
         assertThat(copied.terminal).isEqualTo(copied.page);
@@ -78,6 +80,7 @@ class PrintedCommandsTest {
     }
 
     @Test
+    @Tag("long")
     void twoVersionsOfOneFileEachHaveTheirCommand() throws Exception {
         List<String> texts = List.of(SYSTEM, SYSTEM.replace("5/s", "7/s") + "question: It's 100% \\n?  # why\n");
         List<String> arguments = new ArrayList<>(List.of("diff"));
@@ -106,6 +109,7 @@ class PrintedCommandsTest {
     }
 
     @Test
+    @Tag("long")
     void theRowsOfAComparison() throws Exception {
         CopiedCommands copied = copy("compare FILE --architectures active-active-lww --as-written" + QUESTION);
         assertThat(copied.terminal).isEqualTo(copied.page);
@@ -113,6 +117,7 @@ class PrintedCommandsTest {
     }
 
     @Test
+    @Tag("long")
     void theRowsOfADecisionPipeTheirScenario() throws Exception {
         CopiedCommands copied = copy("decide --load 2/s --architectures active-active-lww --repeat 1");
         assertThat(copied.terminal).isEmpty();

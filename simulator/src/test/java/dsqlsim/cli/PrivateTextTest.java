@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
+import dsqlsim.testing.FullCheck;
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plants a marker in each input and in its folder's name, and searches the outputs for it. */
 @Tag("slow")
@@ -27,7 +29,7 @@ class PrivateTextTest {
     /** A command that repeats a run keeps its path as it was typed. */
     private static final Pattern COMMAND = Pattern.compile("dsqlsim (run|assess|replay|decide) [^\"<\n]*");
 
-    private static final String SCENARIO = """
+    private static final String SCENARIO = OneSeed.scenario("""
             # hushhush-head
             dsqlsim: 1
             name: tiny # hushhush-note
@@ -48,8 +50,7 @@ class PrivateTextTest {
               - {zone-outage: us-east-1a, per-year: 2, for: 10s} # hushhush-risk
             expect:
               - lost == 0 # hushhush-expectation
-            # hushhush-foot
-            """;
+            """) + "# hushhush-foot\n";
 
     private static final String SCHEMA = """
             -- hushhush-comment
@@ -126,25 +127,30 @@ class PrivateTextTest {
         return leaks;
     }
 
+    static List<String> commands() {
+        return FullCheck.cases(
+                1,
+                List.of(
+                        "run IN/s.yaml --out OUT/run --share OUT/share --trace OUT/trace.json",
+                        "run IN/s.yaml --json IN/b.json; run IN/s.yaml --baseline IN/b.json --repeat 2 --out OUT/run",
+                        "run IN/s.yaml --json IN/b.json; diff IN/b.json IN/s.yaml --json OUT/d.json --html OUT/d.html",
+                        "diff IN/s.yaml IN/s.yaml --json OUT/d.json --html OUT/d.html",
+                        "risk IN/s.yaml --architectures aurora-multi-az --runs 2 --out OUT/r",
+                        "assumptions aurora.dns --impact IN/s.yaml --json OUT/a.json --html OUT/a.html",
+                        "decide --workload IN/s.yaml --architectures aurora-global --json OUT/d.json --html OUT/d.html",
+                        "assess IN/s.yaml IN/t.yaml --only instance --set measure.pass-share=75% --out OUT/r",
+                        "check IN/s.yaml --json OUT/c.json",
+                        "init region-loss OUT/s.yaml --json OUT/i.json",
+                        "explore --bug no-conflict-check --no-shrink --out OUT/e --json OUT/e.json",
+                        "sweep IN/s.yaml --vary aurora.dns-update=1s,2s --out OUT/s; sweep IN/s.yaml --vary aurora.dns-update=1s,2s --out OUT/s",
+                        "explore IN/s.yaml --runs 1 --out OUT/e",
+                        "explore IN/s.yaml --objectives --runs 2 --no-shrink --out OUT/e --json OUT/e.json --html OUT/e.html --junit OUT/e.xml",
+                        "compare IN/s.yaml --architectures aurora-multi-az,dsql-single-region --repeat 1 --json OUT/c.json --html OUT/c.html"));
+    }
+
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "run IN/s.yaml --out OUT/run --share OUT/share --trace OUT/trace.json",
-                "run IN/s.yaml --json IN/b.json; run IN/s.yaml --baseline IN/b.json --repeat 2 --out OUT/run",
-                "run IN/s.yaml --json IN/b.json; diff IN/b.json IN/s.yaml --json OUT/d.json --html OUT/d.html",
-                "diff IN/s.yaml IN/s.yaml --json OUT/d.json --html OUT/d.html",
-                "risk IN/s.yaml --architectures aurora-multi-az --runs 2 --out OUT/r",
-                "assumptions aurora.dns --impact IN/s.yaml --json OUT/a.json --html OUT/a.html",
-                "decide --workload IN/s.yaml --architectures aurora-global --json OUT/d.json --html OUT/d.html",
-                "assess IN/s.yaml IN/t.yaml --only instance --set measure.pass-share=75% --out OUT/r",
-                "check IN/s.yaml --json OUT/c.json",
-                "init region-loss OUT/s.yaml --json OUT/i.json",
-                "explore --bug no-conflict-check --no-shrink --out OUT/e --json OUT/e.json",
-                "sweep IN/s.yaml --vary aurora.dns-update=1s,2s --out OUT/s; sweep IN/s.yaml --vary aurora.dns-update=1s,2s --out OUT/s",
-                "explore IN/s.yaml --runs 1 --out OUT/e",
-                "explore IN/s.yaml --objectives --runs 2 --no-shrink --out OUT/e --json OUT/e.json --html OUT/e.html --junit OUT/e.xml",
-                "compare IN/s.yaml --architectures aurora-multi-az,dsql-single-region --repeat 1 --json OUT/c.json --html OUT/c.html"
-            })
+    @Tag("sampled")
+    @MethodSource("commands")
     void noOutputOfAScenarioHasItsCommentsOrItsFolder(String commands) throws IOException {
         for (String each : commands.split("; ", -1)) {
             execute(each);
@@ -153,6 +159,7 @@ class PrivateTextTest {
     }
 
     @Test
+    @Tag("long")
     void onlyTheScenarioFilesOfAnAssessmentKeepTheComments() throws IOException {
         String command = "assess IN/s.yaml --only instance --set measure.pass-share=75% --until advice --out OUT/a";
         execute(command);

@@ -7,6 +7,7 @@ import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.parse.ScenarioReader;
+import dsqlsim.testing.OneSeed;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** {@code rds-multi-az} is the same system as {@code aurora-multi-az} with {@code rds.multi-az-instance}. */
 @Tag("slow")
 class RdsShortFormTest {
-    private static final String SYSTEM = """
+    private static final String SYSTEM = OneSeed.scenario("""
             dsqlsim: 1
             duration: 60s
             topology: {architecture: %s, regions: [us-east-2]}
@@ -23,7 +24,7 @@ class RdsShortFormTest {
             workload: [{name: tool, arrivals: 5/s, transactions: {reads: 2, writes: 1}, timeout: 2s}]
             faults: [{at: 10s, zone-outage: us-east-2a}]
             objectives: {zone: {rto: 120s, rpo: 0s}}
-            """;
+            """);
     private static final String SHORT_FORM = SYSTEM.formatted("rds-multi-az", "");
     private static final String SETTING = SYSTEM.formatted("aurora-multi-az", ", rds.multi-az-instance: on");
     private static final String AURORA = SYSTEM.formatted("aurora-multi-az", "");
@@ -51,6 +52,7 @@ class RdsShortFormTest {
     }
 
     @Test
+    @Tag("long")
     void auroraIsAuroraBesideRds() throws Exception {
         String text = CommandAnswer.of(SETTING, "compare", "--architectures", "aurora-multi-az,rds")
                 .text();
@@ -65,6 +67,7 @@ class RdsShortFormTest {
     }
 
     @Test
+    @Tag("long")
     void theRowsOfAFileWithTheSettingSayRds() throws Exception {
         String markdown = CommandAnswer.of(SETTING, "compare", "--architectures", "aurora-multi-az", "--markdown", "-")
                 .text();

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.assess.RecordChecks;
 import dsqlsim.assess.advice.Assessments;
 import dsqlsim.report.PassStatus;
-import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
@@ -70,8 +69,7 @@ class RiskCommandTest {
     }
 
     @Test
-    @Tag("slow")
-    @FullOnly
+    @Tag("long")
     void architecturesShareAWarning() throws Exception {
         String text = """
                 dsqlsim: 1

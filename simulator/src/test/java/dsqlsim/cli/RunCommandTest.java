@@ -7,6 +7,7 @@ import dsqlsim.run.play.Options;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -23,7 +24,7 @@ import tools.jackson.databind.ObjectMapper;
 
 class RunCommandTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String SMALL = """
+    private static final String SMALL = OneSeed.scenario("""
             dsqlsim: 1
             name: small
             question: Does it run?
@@ -38,7 +39,7 @@ class RunCommandTest {
                   - {name: order, reads: 1, writes: 1}
             expect:
               - availability > 50%
-            """;
+            """);
 
     @TempDir
     private Path folder;

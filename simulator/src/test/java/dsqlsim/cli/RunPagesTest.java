@@ -2,6 +2,7 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -52,7 +53,8 @@ class RunPagesTest {
     private final StringWriter printed = new StringWriter();
 
     private String file(String name, String yaml) throws IOException {
-        return Files.writeString(folder.resolve(name + ".yaml"), yaml).toString();
+        return Files.writeString(folder.resolve(name + ".yaml"), OneSeed.scenario(yaml))
+                .toString();
     }
 
     private String run(String page, String... arguments) throws IOException {
@@ -74,6 +76,7 @@ class RunPagesTest {
     }
 
     @Test
+    @Tag("long")
     void severalFaultsAndWorkloadsKeepFewFoldsAndTheReleasedAnchors() throws IOException {
         String page = run("report.html", file("faults", FAULTS));
         assertThat(found("(<details)", page)).hasSizeLessThanOrEqualTo(12);
@@ -100,6 +103,7 @@ class RunPagesTest {
     }
 
     @Test
+    @Tag("long")
     void theOverviewQuotesAndLinksEachScenario() throws IOException {
         String index = run("index.html", file("calm", CALM), file("faults", FAULTS));
         assertThat(index).contains("2 scenarios: 1 FAIL, 1 PASS", "objective 1 s, FAIL");

@@ -73,8 +73,8 @@ class StageProgressTest {
                 .isEqualTo("|ranges: 0 of 1 row|a ?[2J row\n|ranges: 0 of 1 row|");
     }
 
-    @Tag("slow")
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(
             strings = {
                 "compare @ --architectures aurora-multi-az",

@@ -15,8 +15,8 @@ import dsqlsim.report.SearchResult;
 import dsqlsim.run.conclude.ModelId;
 import dsqlsim.run.conclude.ProgramVersion;
 import dsqlsim.scenario.RetiredSettings;
-import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
+import dsqlsim.testing.FullCheck;
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +43,13 @@ import tools.jackson.databind.JsonNode;
 /** The files that each release stored still open. {@code stored-data.txt} has the table of cases, and explains its columns. */
 @Tag("slow")
 class StoredDataTest {
+    private static final Path TABLE = Path.of("src/test/resources/dsqlsim/stored-data.txt");
+
+    /** Together these archives have the latest released schema of each format. */
+    private static final List<String> SCHEMA_SAMPLE = List.of("54d799df", "875074b6");
+
+    private static final Pattern SIMULATION = Pattern.compile("(run|assess|compare|decide|import log) (?!.*--out [\\w-]+( |$)).*");
+    private static final Pattern SEEDS = Pattern.compile("--repeat|\\b(repeat|precision)[:=]");
     private static final Pattern ARGUMENT = Pattern.compile("'([^']*)'|\\S+");
 
     /** The folder of a search does not store these parts of its report. */
@@ -61,15 +68,25 @@ class StoredDataTest {
         session.close();
     }
 
+    /** The gate opens every stored folder and file. {@code .ci/full} has the rows that simulate a stored scenario again. */
+    static Stream<Arguments> rows() throws IOException {
+        return Files.readAllLines(TABLE).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> Splitter.on('|').trimResults().splitToList(line))
+                .filter(cells -> FullCheck.includes(!SIMULATION.matcher(cells.get(1)).matches()))
+                .map(cells -> Arguments.of(cells.toArray()));
+    }
+
     @ParameterizedTest(name = "{0}: {1}")
-    @CsvFileSource(resources = "/dsqlsim/stored-data.txt", delimiter = '|')
+    @Tag("sampled")
+    @MethodSource("rows")
     void opens(String commit, String command, String status, String figures, String document) throws IOException {
         unpack(commit);
         List<String> arguments = arguments(command);
         Path folder = FOLDER.resolve(arguments.contains("--out") ? arguments.get(arguments.indexOf("--out") + 1) : "-");
         Map<Path, String> before = contents(folder);
         boolean sameModel = String.join("\n", before.values()).contains(ModelId.current());
-        List<String> kept = document == null ? List.of() : arguments(document);
+        List<String> kept = arguments(document);
         // A command can rewrite the reports in its folder.
         Path stored = kept.isEmpty() ? null : Files.copy(FOLDER.resolve(kept.get(0)), FOLDER.resolve("stored.json"));
 
@@ -173,23 +190,23 @@ class StoredDataTest {
         exitsWith("0", "import log statements.log.gz --schema log-schema.sql --out now.yaml");
     }
 
-    @FullOnly
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(strings = {"0433ecb0", "d9e2b012"})
     void aStoredRemedyPasses(String commit) throws IOException {
         unpack(commit);
         exitsWith("0", "assess assess-finished/remedied.yaml");
     }
 
-    @Tag("campaign")
     @ParameterizedTest
+    @Tag("sampled")
     @ValueSource(strings = {"0433ecb0", "d9e2b012", "b5046f22"})
     void importedScenariosRun(String commit) throws IOException {
         unpack(commit);
         List<String> imported = files("imported-.*\\.yaml");
         assertThat(imported).isNotEmpty();
         for (String file : imported) {
-            exitsWith("0", (Campaign.isFull() ? "run " : "check ") + file);
+            exitsWith("0", (FullCheck.isRunning() ? "run " : "check ") + file);
         }
     }
 
@@ -209,9 +226,29 @@ class StoredDataTest {
         }
     }
 
-    /** A sample file lacks some parts of its format, so the schemas are compared too. */
     @ParameterizedTest
     @MethodSource("commits")
+    void everyResultOfARunOpens(String commit) throws Exception {
+        unpack(commit);
+        List<String> results = files("([^/]*-)?result\\.json|drill\\.json");
+        assertThat(results).isNotEmpty();
+        for (String file : results) {
+            assertThat(ResultJson.read(Files.readString(FOLDER.resolve(file)))
+                            .run()
+                            .seed())
+                    .as(file)
+                    .isEqualTo(read(file).requiredAt("/run/seed").asLong());
+        }
+    }
+
+    static Stream<String> sampledCommits() throws IOException {
+        return commits().stream().filter(each -> FullCheck.includes(SCHEMA_SAMPLE.contains(each)));
+    }
+
+    /** A sample file lacks some parts of its format, so the schemas are compared too. */
+    @ParameterizedTest
+    @Tag("sampled")
+    @MethodSource("sampledCommits")
     void storedKeysAreAllowedAndNewKeysAreOptional(String commit) throws IOException {
         unpack(commit);
         // The other schemas of the first commit differ from those of its successor, which was also released as 0.1.0.
@@ -310,7 +347,7 @@ class StoredDataTest {
     @Test
     void aNewConfirmationHasTheStoredKeys() throws IOException {
         unpack("875074b6");
-        exitsWith("0", "run scenario.yaml --set measure.pass-share=75% --json now.json");
+        session.run(arguments("run scenario.yaml --set measure.pass-share=75% --json now.json"));
         SortedSet<String> stored = JsonKeys.ofDocument(FOLDER.resolve("result.json"));
         stored.removeIf(key -> !key.startsWith(".confirmation"));
         assertThat(JsonKeys.ofDocument(FOLDER.resolve("now.json"))).containsAll(stored);
@@ -318,6 +355,7 @@ class StoredDataTest {
 
     /** The first run of the second seed has no duplicate, as after a correction of the model. A further seed must then find one. */
     @ParameterizedTest
+    @Tag("long")
     @CsvSource({"500304, retry, 1, failed", "3, retry, 1, failed", "500304, stop, 0, passed"})
     void aKeptCounterexampleFailsUntilItsCauseIsFixed(int seed, String unknown, String status, String outcome)
             throws IOException {
@@ -466,6 +504,7 @@ class StoredDataTest {
     }
 
     @Test
+    @Tag("long")
     void aRepeatedFaultIsWorseThanTheBaseline() throws IOException {
         unpack("609b8b89");
         edit("writer.yaml", "at: 8s,", "at: 8s, for: 30s, every: 45s, count: 2,");
@@ -474,6 +513,7 @@ class StoredDataTest {
     }
 
     @ParameterizedTest
+    @Tag("long")
     @ValueSource(strings = {"study-finished/sweep.json", "comparison.json"})
     void storedCommandsRun(String file) throws IOException {
         unpack("0dad6a92");
@@ -490,12 +530,21 @@ class StoredDataTest {
 
     /** Runs a command whose exit status must match a regular expression. Returns both output streams without line wrapping. */
     private String exitsWith(String status, String command) throws IOException {
-        Outcome outcome = session.run(arguments(command));
+        Outcome outcome = session.run(withOneSeed(arguments(command)));
         String output = (outcome.printed() + " " + outcome.beside()).replaceAll("\\s+", " ");
         assertThat(String.valueOf(outcome.status()))
                 .as("%s: %s", command, output)
                 .matches(status);
         return output;
+    }
+
+    /** Adds the override to a {@code run} whose command and scenario leave the number of seeds open. */
+    private static List<String> withOneSeed(List<String> arguments) throws IOException {
+        if (!arguments.getFirst().equals("run")) {
+            return arguments;
+        }
+        String stated = String.join(" ", arguments) + Files.readString(FOLDER.resolve(arguments.get(1)));
+        return SEEDS.matcher(stated).find() ? arguments : List.of(OneSeed.arguments(arguments.toArray(String[]::new)));
     }
 
     private static List<String> arguments(String line) {

@@ -2,7 +2,7 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dsqlsim.testing.FullOnly;
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -86,7 +86,7 @@ class StudyCommandsTest {
 
     /** Nothing is tidied up when a process is killed: no hook runs, no file is closed. */
     @Test
-    @FullOnly
+    @Tag("long")
     void aStudyThatWasKilledGoesOnAndEndsWithTheSameBytes() throws Exception {
         String[] study = {"sweep", tiny, "--vary", "workload.orders.arrivals=100/s,300/s", "--repeat", "50", "--out"};
         List<String> command = new ArrayList<>(List.of(
@@ -146,6 +146,7 @@ class StudyCommandsTest {
     }
 
     @Test
+    @Tag("long")
     void severalProcessesShareAFolder() throws IOException {
         String[] study = {"run", tiny, "--set", "repeat=25", "--quiet", "--out"};
         assertThat(run(with(study, kept, "--batches", "1-2"))).isZero();
@@ -162,6 +163,7 @@ class StudyCommandsTest {
     }
 
     @Test
+    @Tag("long")
     void aRunIsRepeatedUntilItIsPreciseEnough() throws IOException {
         String json = folder.resolve("memory.json").toString();
         String[] precise = {"run", tiny, "--set", "precision={throughput: 3%, least: 4, most: 50}"};
@@ -184,8 +186,9 @@ class StudyCommandsTest {
     }
 
     @Test
+    @Tag("long")
     void aSobolDesignSaysWhichPathMovesWhat() throws IOException {
-        assertThat(run(
+        assertThat(run(OneSeed.arguments(
                         "sweep",
                         tiny,
                         "--vary",
@@ -197,7 +200,7 @@ class StudyCommandsTest {
                         "--metric",
                         "throughput",
                         "--out",
-                        kept))
+                        kept)))
                 .isOne();
         assertThat(out.toString())
                 .contains("throughput is most sensitive to workload.orders.arrivals", "--sobol 8", "32 points");

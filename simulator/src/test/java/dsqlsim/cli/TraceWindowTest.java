@@ -24,6 +24,7 @@ class TraceWindowTest {
     Path folder;
 
     @Test
+    @Tag("long")
     void aRunThatDoesNotFitIsTracedFromJustBeforeItsFirstFault() throws IOException {
         String text = run(20, "moved.txt", "--to", "20.1s");
         Matcher window = WINDOW.matcher(text.replaceAll("\\s+", " "));

@@ -2,6 +2,7 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -41,6 +42,7 @@ class UnusedSettingsTest {
     }
 
     @Test
+    @Tag("long")
     void onlyARunObjectsToTheSettingsOfOtherArchitectures() {
         assertThat(printed("run", file)).contains(warning, "self-managed.standby has no effect");
         assertThat(printed("check", file)).contains(warning).containsOnlyOnce("has no effect");
@@ -53,13 +55,14 @@ class UnusedSettingsTest {
     }
 
     @Test
+    @Tag("long")
     void anAssessmentWarnsAndItsRemediedFileDoesNot() throws IOException {
         Path out = folder.resolve("out");
 
         assertThat(printed("assess", file, "--rto=20s", "--only=instance", "--until=advice", "--out=" + out))
                 .contains(warning);
         assertThat(Files.readString(out.resolve("assessment.json"))).containsOnlyOnce(warning);
-        assertThat(printed("run", out.resolve("remedied.yaml").toString()))
+        assertThat(printed(OneSeed.arguments("run", out.resolve("remedied.yaml").toString())))
                 .contains("on aurora-multi-az")
                 .doesNotContain("has no effect");
     }

@@ -44,7 +44,7 @@ class HtmlReportTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void staysSmallHoweverLongTheRun() {
         RunResult result = Sample.regionIsolation();
         List<Double> day = Collections.nCopies(864_000, 123.456);

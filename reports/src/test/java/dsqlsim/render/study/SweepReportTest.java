@@ -51,7 +51,7 @@ class SweepReportTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void thePageOfAnyStudyCanBeSentByMail() {
         SweepResult one = sweep("many");
         SweepResult many = new SweepResult(

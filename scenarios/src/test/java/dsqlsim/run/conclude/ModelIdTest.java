@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /** The model identifier changes whenever simulated behaviour or a measured figure changes. */
 @Tag("slow")
@@ -47,9 +46,7 @@ class ModelIdTest {
      * bundled and generated scenarios. These include an estimate, and a shortened run of a scale model.
      */
     @Test
-    @EnabledIf("isWanted")
-    @Tag("campaign")
-    @Tag("full")
+    @Tag("long")
     void theDigestMatchesTheReferenceRuns() throws IOException, InvalidScenario {
         StringBuilder evidence = new StringBuilder(String.join("\n", Files.readAllLines(FINGERPRINTS)));
         List<Scenario> scenarios = new ArrayList<>();
@@ -104,10 +101,5 @@ class ModelIdTest {
             changed.set(i, parameters.get(i) + "0");
             assertThat(ModelId.of(ModelId.REFERENCE_RUNS, changed)).isNotEqualTo(ModelId.current());
         }
-    }
-
-    /** The reference runs are slow. The identifier must be current at a release, so a full campaign checks it. */
-    static boolean isWanted() {
-        return Campaign.isFull() || Boolean.getBoolean("dsqlsim.update");
     }
 }
