@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The files that each release stored still open. {@code stored-data.txt} has the table of cases, and explains its columns. */
 @Tag("slow")
@@ -320,6 +321,20 @@ class StoredDataTest {
         unpack("875074b6");
         exitsWith("1", "assess today.yaml dsql.yaml --only zone --out review --html now.html");
         assertThat(FOLDER.resolve("now.html")).content().containsPattern("class=\"part p\\d\"></i>DNS update 17\\.7\\hs");
+    }
+
+    /** The stored runs all pass. Only the folder's result records that a further seed missed. */
+    @Test
+    void aSweepKeepsAMissOfItsFurtherSeeds() throws IOException {
+        unpack("875074b6");
+        ObjectNode sweep = (ObjectNode) read("study-finished/sweep.json");
+        ObjectNode point = (ObjectNode) sweep.requiredAt("/points/1");
+        point.set("confirmation", read("unlucky-result.json").required("confirmation"));
+        point.withObject("/summary").put("status", "FAIL");
+        Files.writeString(FOLDER.resolve("study-finished/sweep.json"), sweep.toPrettyString());
+        exitsWith("1", "sweep scenario.yaml --vary aurora.dns-update=5s,20s --repeat 2 --out study-finished");
+        assertThat(read("study-finished/sweep.json").at("/points/1/confirmation"))
+                .isEqualTo(point.get("confirmation"));
     }
 
     /** With this build's model in the plan, only the version can refuse the runs. */
