@@ -65,6 +65,7 @@ class CompareCommandsTest {
     // ---- compare
 
     @Test
+    @Tag("long")
     void compareWritesWhatItsSchemaSays() throws IOException {
         Path markdown = folder.resolve("out.md");
         Path answer = folder.resolve("answer");
@@ -107,7 +108,7 @@ class CompareCommandsTest {
                         "--load=2/s",
                         "--rto=1s",
                         "--architectures=aurora-global",
-                        "--set=" + OneSeed.OVERRIDE,
+                        "--repeat=1",
                         "--set=compare.decision-time=5s",
                         "--json=" + json))
                 .isOne();

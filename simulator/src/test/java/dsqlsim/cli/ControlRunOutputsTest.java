@@ -43,6 +43,7 @@ class ControlRunOutputsTest {
     }
 
     @Test
+    @Tag("long")
     void recordingsEqualThoseOfTheScenarioWithoutTheFault() throws IOException {
         String outputs =
                 " --history X.edn --transactions X.csv --trace X.json --shiviz X.txt --sequence X.mmd --from 2s --to 2.2s";
@@ -59,6 +60,7 @@ class ControlRunOutputsTest {
     }
 
     @Test
+    @Tag("long")
     void theBaselineIsComparedWithTheControlRun() throws IOException {
         run("run healthy.yaml --json baseline.json");
         String control = "run faulty.yaml --without zone --baseline baseline.json";

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.parse.ScenarioReader;
-import dsqlsim.testing.FullCheck;
 import dsqlsim.testing.OneSeed;
 import dsqlsim.yaml.Document;
 import java.io.IOException;
@@ -103,10 +102,9 @@ class FileNamesTest {
     }
 
     @Test
-    @Tag("sampled")
+    @Tag("long")
     void assessAcceptsSuchANameAndKeepsTheCommentOfAChangedLine() throws IOException {
-        String rows = FullCheck.isRunning() ? "" : " --only zone --until advice";
-        assertThat(run("assess " + writeNonAscii() + " --out @o --json @o/assessment.json" + rows))
+        assertThat(run("assess " + writeNonAscii() + " --out @o --json @o/assessment.json"))
                 .as(printed.toString())
                 .isOne();
         assertThat(folder.resolve("o/remedied.yaml"))

@@ -89,6 +89,7 @@ class RdsShortFormTest {
     }
 
     @Test
+    @Tag("long")
     void thePriceFollowsTheLoadOnlyWithoutASimulatedSize() throws Exception {
         assertThat(instances(run(SHORT_FORM))).startsWith("2 provisioned instances of 16 vCPUs");
         // 5 statements a second at 4.5 ACU each need 5.6 processors.

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.assess.RecordChecks;
 import dsqlsim.assess.advice.Assessments;
 import dsqlsim.report.PassStatus;
+import dsqlsim.testing.FullCheck;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -33,7 +36,7 @@ class RiskCommandTest {
     void aMachineIsAwayForAsLongAsItsZone() throws IOException {
         try (CommandSession session = new CommandSession()) {
             Files.writeString(FOLDER.resolve("machine.yaml"), MACHINE);
-            CommandSession.Outcome outcome = session.run(java.util.List.of(
+            CommandSession.Outcome outcome = session.run(List.of(
                     "risk",
                     "machine.yaml",
                     "--architectures",
@@ -62,7 +65,7 @@ class RiskCommandTest {
             assertThat(Files.readString(FOLDER.resolve("risk.md"))).contains("self-managed");
             RecordChecks.checkInputs(
                     Assessments.read(MACHINE, "topology.architecture=self-managed"),
-                    java.util.List.of(
+                    List.of(
                             Files.readString(FOLDER.resolve("risk.html")),
                             Files.readString(FOLDER.resolve("risk.md"))));
         }
@@ -83,14 +86,19 @@ class RiskCommandTest {
         assertThat(answer).containsOnlyOnce("journal.peer-confirmation");
     }
 
+    static List<Arguments> verdicts() {
+        return FullCheck.cases(
+                1,
+                List.of(
+                        Arguments.of("{rto: 5s}", PassStatus.FAIL, 1),
+                        Arguments.of("{rto: 2m}", PassStatus.PASS, 0),
+                        Arguments.of("{rto: 2m, region: {rto: 2m}}", PassStatus.UNKNOWN, 1)));
+    }
+
     /** The scenario has zone outages only. */
     @ParameterizedTest
-    @Tag("slow")
-    @CsvSource(delimiter = '|', textBlock = """
-            {rto: 5s}                    | FAIL    | 1
-            {rto: 2m}                    | PASS    | 0
-            {rto: 2m, region: {rto: 2m}} | UNKNOWN | 1
-            """)
+    @Tag("sampled")
+    @MethodSource("verdicts")
     void theExitStatusFollowsTheVerdict(String objectives, PassStatus badge, int status) throws IOException {
         String text = """
                 dsqlsim: 1

@@ -115,6 +115,7 @@ class RunPagesTest {
     }
 
     @Test
+    @Tag("long")
     void theOverviewListsTheScenariosOfTheLastCommand() throws IOException {
         String first = file("first", CALM);
         run("index.html", first, file("second", CALM));

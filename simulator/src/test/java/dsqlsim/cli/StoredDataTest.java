@@ -49,7 +49,8 @@ class StoredDataTest {
     /** Together these archives have the latest released schema of each format. */
     private static final List<String> SCHEMA_SAMPLE = List.of("54d799df", "875074b6");
 
-    private static final Pattern SIMULATION = Pattern.compile("(run|assess|compare|decide|import log) (?!.*--out [\\w-]+( |$)).*");
+    private static final Pattern SIMULATION =
+            Pattern.compile("(run|assess|compare|decide|import log) (?!.*--out [\\w-]+( |$)).*");
     private static final Pattern SEEDS = Pattern.compile("--repeat|\\b(repeat|precision)[:=]");
     private static final Pattern ARGUMENT = Pattern.compile("'([^']*)'|\\S+");
 
@@ -211,13 +212,14 @@ class StoredDataTest {
         }
     }
 
+    /** The gate omits the many bundled scenarios of a release. */
     @ParameterizedTest
+    @Tag("sampled")
     @MethodSource("commits")
     void scenariosAndTheirNamesAreAccepted(String commit) throws IOException {
         unpack(commit);
-        exitsWith(
-                "0",
-                "check " + String.join(" ", files("([^/]*|(bundled|assess-.*|search-.*|review|.*counterexamples)/.*)(?<!stack)\\.yaml")));
+        String folders = "assess-.*|search-.*|review|.*counterexamples" + (FullCheck.isRunning() ? "|bundled" : "");
+        exitsWith("0", "check " + String.join(" ", files("([^/]*|(" + folders + ")/.*)(?<!stack)\\.yaml")));
         for (String file : files("settings.txt")) {
             assertThat(Files.readAllLines(FOLDER.resolve(file)))
                     .allMatch(id -> Ledger.ids().contains(id) || RetiredSettings.IDS.contains(id));
@@ -377,7 +379,7 @@ class StoredDataTest {
         unpack("875074b6");
         edit("wallet.counterexamples/region-4eb0dbfc.yaml", "seed: 500304", "seed: " + seed);
         edit("wallet.yaml", "unknown: retry", "unknown: " + unknown);
-        exitsWith(status, "explore wallet.yaml --objectives --kinds region --runs 1 --json now.json");
+        exitsWith(status, "explore wallet.yaml --objectives --kinds region --runs 1 --no-shrink --json now.json");
         assertThat(read("now.json").requiredAt("/kept/" + outcome).asInt()).isOne();
     }
 

@@ -39,6 +39,7 @@ class TraceWindowTest {
     }
 
     @Test
+    @Tag("long")
     void aRunThatFitsIsTracedFromItsStart() throws IOException {
         run(2, "whole.txt", "--to", "2.1s");
         run(2, "stated.txt", "--from", "0s", "--to", "2.1s");
