@@ -121,7 +121,6 @@ class AssessmentStagesTest {
     }
 
     @Test
-    @Tag("long")
     void aLaterStageKeepsAnEditedScenarioAndTheBaseline() throws IOException {
         assess("--only zone --out @out --until advice");
         Files.writeString(root.resolve("out/remedied.yaml"), "edited");

@@ -17,10 +17,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each command in the manual prints the output that its page shows. The gate runs a sample, and {@code .ci/full} runs all commands.
+ * Each command in the manual prints the output that its page shows. The gate runs a sample, and {@code .ci/full} runs
+ * all commands.
  *
- * <p>{@code -Ddsqlsim.update=true} renews the outputs of the quick commands. {@code -Ddsqlsim.docs=true} selects all commands, and
- * {@code -Ddsqlsim.pages=A.md,B.md} selects all commands of those pages.
+ * <p>{@code -Ddsqlsim.update=true} renews the outputs of the quick commands. {@code -Ddsqlsim.docs=true} selects all
+ * commands, and {@code -Ddsqlsim.pages=A.md,B.md} selects all commands of those pages.
  */
 @Tag("slow")
 class DocumentedOutputsTest {

@@ -70,7 +70,7 @@ class StoredDataTest {
         session.close();
     }
 
-    /** The gate opens every stored folder and file. {@code .ci/full} has the rows that simulate a stored scenario again. */
+    /** The gate opens every stored folder and file. {@code .ci/full} has the rows that simulate. */
     static Stream<Arguments> rows() throws IOException {
         return Files.readAllLines(TABLE).stream()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
@@ -322,7 +322,9 @@ class StoredDataTest {
     void aReviewDrawsItsPhases() throws IOException {
         unpack("875074b6");
         exitsWith("1", "assess today.yaml dsql.yaml --only zone --out review --html now.html");
-        assertThat(FOLDER.resolve("now.html")).content().containsPattern("class=\"part p\\d\"></i>DNS update 17\\.7\\hs");
+        assertThat(FOLDER.resolve("now.html"))
+                .content()
+                .containsPattern("class=\"part p\\d\"></i>DNS update 17\\.7\\hs");
     }
 
     /** The stored runs all pass. Only the folder's result records that a further seed missed. */
@@ -370,7 +372,7 @@ class StoredDataTest {
         assertThat(JsonKeys.ofDocument(FOLDER.resolve("now.json"))).containsAll(stored);
     }
 
-    /** The first run of the second seed has no duplicate, as after a correction of the model. A further seed must then find one. */
+    /** The seed 3 has no duplicate, as after a correction of the model. A further seed must then find one. */
     @ParameterizedTest
     @Tag("long")
     @CsvSource({"500304, retry, 1, failed", "3, retry, 1, failed", "500304, stop, 0, passed"})
