@@ -1,6 +1,8 @@
 package dsqlsim.study;
 
+import dsqlsim.report.SweepResult;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
@@ -13,6 +15,11 @@ public interface StudyStore {
 
     /** Keeps a batch; several threads may do so at once. */
     void write(int batch, byte[] file) throws IOException;
+
+    /** Returns the points of the result that was last written beside the batches; none without such a result. */
+    default List<SweepResult.Point> reportedPoints() throws IOException {
+        return List.of();
+    }
 
     /** A store that ends with the program. */
     static StudyStore inMemory() {
