@@ -6,7 +6,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,14 +36,13 @@ interface AnswerProperty {
                 .newInstance();
     }
 
-    /** Writes a failing system, and returns its file. */
-    static Path write(StoredSystem system) throws IOException {
-        Path file = Files.createDirectories(Path.of("target/answers")).resolve(system.seed() + ".yaml");
-        return Files.writeString(file, system.text());
+    /** Saves a failing system under its seed, and returns its file. */
+    private static Path write(StoredSystem system) throws IOException {
+        return FailingInput.save(Long.toString(system.seed()), system.text());
     }
 
     /**
-     * Checks all systems before it fails, and writes each failing system to {@code target/answers}. A known fault is printed, and is no
+     * Checks all systems before it fails, and saves each failing system as a {@link FailingInput}. A known fault is printed, and is no
      * failure.
      *
      * @return the names of the {@linkplain UnresolvedInput known faults} among the systems

@@ -8,7 +8,8 @@ import dsqlsim.answers.LoggedRun.LoggedRequest;
 import dsqlsim.ledger.Settings;
 import dsqlsim.random.DistributionParser;
 import dsqlsim.scenario.parse.ScenarioReader;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.txn.Outcome;
 import java.util.List;
 import java.util.stream.Stream;
@@ -23,9 +24,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ArchitecturesHealTest implements AnswerProperty {
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(3, 300, 3000)));
+        checkAll(UserSystem.sequence(3));
     }
 
     @Override

@@ -7,6 +7,8 @@ import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.ServiceReturn;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
@@ -16,11 +18,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class BusySystemsTest {
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        long first = Campaign.firstSeed();
-        for (long seed = first; seed < first + Campaign.size(10, 100, 1000); seed++) {
-            Campaign.running("seed " + seed);
+        for (long seed : Campaign.seeds(2)) {
             FeatureChoices choices = new FeatureChoices(seed, Map.of());
             String system = """
                     dsqlsim: 1

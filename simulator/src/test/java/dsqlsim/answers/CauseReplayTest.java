@@ -23,6 +23,7 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.sensitivity.CauseReplay;
+import dsqlsim.testing.OneSeed;
 import dsqlsim.vocabulary.EventTypes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -269,7 +270,7 @@ class CauseReplayTest {
             """)
     void runAndTheWorstRunOfAFailingRowAreReplayed(String command, String rto, boolean named) throws IOException {
         List<String> arguments = new ArrayList<>(Splitter.on(' ').splitToList(command));
-        Path file = Files.writeString(folder.resolve("slow.yaml"), SLOW_DETECTION);
+        Path file = Files.writeString(folder.resolve("slow.yaml"), OneSeed.scenario(SLOW_DETECTION));
         arguments.addAll(List.of(file.toString(), "--set=objectives.rto=" + rto));
         String text = CommandAnswer.ofArguments(arguments).text().replaceAll("\\s+", " ");
 
@@ -280,7 +281,7 @@ class CauseReplayTest {
 
     @Test
     void aPassingRowNamesNoSettingBesideItsPhase() throws IOException {
-        String text = CommandAnswer.of(SLOW_DETECTION, "sweep", "--vary=objectives.rto=5m,6m")
+        String text = CommandAnswer.of(OneSeed.scenario(SLOW_DETECTION), "sweep", "--vary=objectives.rto=5m,6m")
                 .text();
 
         assertThat(text).contains("Longest phase", "detection, ").doesNotContain("[1]", "(aurora.failover-detect");

@@ -70,11 +70,18 @@ final class ClientOracles {
         }
     }
 
-    /** A request that hangs at the end can still add to a count of failures. {@code ConfirmationTest} requires that it does. */
+    /** Each request that hangs at the end, or is past its deadline, can still add one to a count of failures. */
     private static MetricAnswer withHanging(MetricQuery of, MetricAnswer count) {
-        return of.sent().anyMatch(each -> each.end == OPEN && (of.hangs(each) || of.isLate(each)))
-                ? new MetricAnswer(count.low(), count.high(), count.proven(), count.possible(), Certainty.MAYBE_OPEN)
-                : count;
+        long hanging = of.sent()
+                .filter(each -> each.end == OPEN && of.hasOpen(each, each.start))
+                .filter(each -> of.hangs(each)
+                        || of.log().end - each.start
+                                >= of.log().workload(each.plan).deadlineNanos())
+                .count();
+        return hanging == 0
+                ? count
+                : new MetricAnswer(
+                        count.low(), count.high(), count.proven(), count.possible() + hanging, Certainty.UNDECIDED);
     }
 
     private static Stream<Attempt> outcomes(MetricQuery of, String pattern) {

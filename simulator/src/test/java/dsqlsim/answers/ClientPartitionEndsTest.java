@@ -7,7 +7,8 @@ import dsqlsim.answers.LoggedRun.LoggedRequest;
 import dsqlsim.ledger.Settings;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.vocabulary.EventTypes;
 import dsqlsim.workload.PoolPolicy;
 import dsqlsim.workload.PoolRepair.ConnectBackoff;
@@ -21,9 +22,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class ClientPartitionEndsTest implements AnswerProperty {
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(6, 400, 4000)));
+        checkAll(UserSystem.sequence(6));
     }
 
     @Override

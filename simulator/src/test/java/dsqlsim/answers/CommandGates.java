@@ -16,6 +16,7 @@ import dsqlsim.parallel.Tasks;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.UnjudgedExpectations;
 import dsqlsim.scenario.parse.ScenarioReader;
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ final class CommandGates {
 
     private static void sweep(PlantedMiss miss, Path folder) throws IOException {
         CommandAnswer answer =
-                CommandAnswer.of(miss.text(), "sweep", "--vary", "workload.app.timeout=4s", "--repeat", "1");
+                CommandAnswer.of(OneSeed.scenario(miss.text()), "sweep", "--vary", "workload.app.timeout=4s");
         String text = answer.text();
         assertFails(
                 miss, answer.status() == 0 || text.startsWith("PASS") || !text.matches("(?s).*(FAIL|UNKNOWN).*"), text);

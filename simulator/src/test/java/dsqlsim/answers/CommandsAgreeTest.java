@@ -12,7 +12,8 @@ import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.yaml.Document;
 import dsqlsim.yaml.YamlMap;
 import java.util.ArrayList;
@@ -33,16 +34,16 @@ class CommandsAgreeTest implements AnswerProperty {
     private static final int SEEDS = 4;
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(2, 150, 1000)));
+        checkAll(UserSystem.sequence(2));
     }
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holdsWithAnOperatorAndAfterAPort() throws Exception {
         AnswerProperty property = CommandsAgreeTest::checkStudies;
-        property.checkAll(UserSystem.sequence(Campaign.size(1, 40, 300)));
+        property.checkAll(UserSystem.sequence(1));
     }
 
     @Test

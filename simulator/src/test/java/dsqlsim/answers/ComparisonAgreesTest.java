@@ -14,8 +14,8 @@ import dsqlsim.report.Comparison.PromiseResult;
 import dsqlsim.report.Comparison.PromiseVerdict;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.WorstCase;
-import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.text.Figures;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,17 +63,19 @@ class ComparisonAgreesTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("manual")
+    @Searched(SearchArea.ANSWERS)
     void generatedComparisonsAgree() throws Exception {
         AnswerProperty property = system -> check(
                 system.withFault() + UserSystem.objectives("rto: " + system.choices.any("3s", "45s") + ", rpo: 0s"),
                 "compare",
                 FEW_RUNS);
-        property.checkAll(UserSystem.sequence(Campaign.size(1, 4, 60)));
+        property.checkAll(UserSystem.sequence(1));
     }
 
     @Test
-    @FullOnly
+    @Tag("manual")
+    @Searched(SearchArea.ANSWERS)
     void generatedDecisionsAgree() throws Exception {
         AnswerProperty property = system -> check(
                 system.withoutFaults(),
@@ -82,7 +84,7 @@ class ComparisonAgreesTest {
                 "--rto=" + system.choices.any("60s", "8h"),
                 "--rpo=" + system.choices.any("0s", "30h"),
                 FEW_RUNS);
-        property.checkAll(UserSystem.sequence(Campaign.size(1, 1, 12), Map.of("loop", "open")));
+        property.checkAll(UserSystem.sequence(1, Map.of("loop", "open")));
     }
 
     private Comparison check(String scenario, String command, String... options) throws Exception {

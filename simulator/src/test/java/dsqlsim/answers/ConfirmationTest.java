@@ -50,7 +50,7 @@ class ConfirmationTest {
             operations: [{at: 14s, failover: {to: us-east-2}}]
             """;
 
-    private static final String LUCKY = FAILOVER + "expect: [lost == 0]\n";
+    static final String LUCKY = FAILOVER + "expect: [lost == 0]\n";
 
     /** Conflicts fail about 0.4 % of the requests. This seed fails none of its 100. */
     private static final String STEADY = """

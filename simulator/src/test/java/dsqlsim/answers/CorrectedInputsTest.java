@@ -8,6 +8,7 @@ import dsqlsim.cli.CommandAnswer;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.Outages;
 import dsqlsim.report.PassStatus;
+import dsqlsim.testing.OneSeed;
 import dsqlsim.vocabulary.RecoveryPhase;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -270,7 +271,7 @@ class CorrectedInputsTest {
     @CsvSource({"'2s,5s', 0", "'200ms,5s', 1"})
     void aSweepFailsIfAnyPointFails(String limits, int status) throws IOException {
         CommandAnswer answer = CommandAnswer.of(
-                text("short-pause"), "sweep", "--set=expect=[]", "--vary=objectives.rto=" + limits, "--repeat=1");
+                OneSeed.scenario(text("short-pause")), "sweep", "--set=expect=[]", "--vary=objectives.rto=" + limits);
 
         assertThat(answer.status()).isEqualTo(status);
     }
@@ -355,10 +356,10 @@ class CorrectedInputsTest {
     /** The last failure comes after 142 s, but users move for 150 s. */
     @Test
     void theLastUsersOfASwitchNeedNotSendARequest() throws IOException {
-        assertThat(answer("sparse-switch", "run", "--no-checks", "--set=objectives.rto=151s", "--repeat=1"))
+        assertThat(answer("sparse-switch", "run", "--no-checks", "--set=objectives.rto=151s"))
                 .startsWith("UNKNOWN")
                 .contains("--repeat 20");
-        assertThat(answer("sparse-switch", "run", "--no-checks", "--set=objectives.rto=160s", "--repeat=1"))
+        assertThat(answer("sparse-switch", "run", "--no-checks", "--set=objectives.rto=160s"))
                 .startsWith("PASS");
     }
 
@@ -377,7 +378,8 @@ class CorrectedInputsTest {
     }
 
     private static String answer(String name, String command, String... options) throws IOException {
-        return CommandAnswer.of(text(name), command, options).text().replaceAll("\\s+", " ");
+        String text = command.equals("run") ? OneSeed.scenario(text(name)) : text(name);
+        return CommandAnswer.of(text, command, options).text().replaceAll("\\s+", " ");
     }
 
     private static String text(String name) throws IOException {

@@ -16,6 +16,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
 import dsqlsim.scenario.UnstatedTime;
+import dsqlsim.testing.OneSeed;
 import dsqlsim.vocabulary.WarningKind;
 import java.util.List;
 import java.util.stream.Stream;
@@ -214,7 +215,7 @@ class DecidingFactsTest {
     }
 
     private static RunResult run(String system, String overrides) {
-        Dsqlsim scenario = Dsqlsim.yaml("dsqlsim: 1\nrepeat: 1\n" + system);
+        Dsqlsim scenario = Dsqlsim.yaml(OneSeed.scenario("dsqlsim: 1\n" + system));
         for (String each : overrides.split(";", -1)) {
             String[] parts = each.split("=", 2);
             scenario = scenario.set(parts[0], parts[1]);

@@ -3,6 +3,7 @@ package dsqlsim.answers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.ObjectArrays;
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.kit.RunOutcome;
@@ -15,6 +16,7 @@ import dsqlsim.report.RunDoubt;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
+import dsqlsim.testing.OneSeed;
 import dsqlsim.vocabulary.WarningKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -251,7 +253,7 @@ class DoubtsTest {
 
     private static Verdict verdict(String text, String... overrides) {
         Dsqlsim scenario = Dsqlsim.yaml(text);
-        for (String each : overrides) {
+        for (String each : ObjectArrays.concat(OneSeed.OVERRIDE, overrides)) {
             String[] parts = each.split("=", 2);
             scenario = scenario.set(parts[0], parts[1]);
         }

@@ -8,6 +8,7 @@ import dsqlsim.kit.AssessmentOutcome;
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.EffectDetail.TransactionToll;
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -101,7 +102,8 @@ class DuplicateHeadlinesTest {
 
     /** Returns the subject and the paragraph below it, on one line. */
     private static String headline(String system, String command, String options) throws IOException {
-        String text = CommandAnswer.of(system, command, options.split(" ", -1)).text();
+        String file = List.of("run", "sweep").contains(command) ? OneSeed.scenario(system) : system;
+        String text = CommandAnswer.of(file, command, options.split(" ", -1)).text();
         return String.join(" ", List.of(text.split("\n\n", -1)).subList(0, 2)).replaceAll("\\s+", " ");
     }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,10 +64,10 @@ class EqualStallsTest {
     }
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
         List<String> wrong = new ArrayList<>();
-        for (long seed : Campaign.seeds(Campaign.size(12, 200, 2_000))) {
+        for (long seed : Campaign.seeds(12)) {
             FeatureChoices choices = new FeatureChoices(seed, Map.of());
             String load = choices.any(
                     "arrivals: 5/s",
@@ -86,6 +88,7 @@ class EqualStallsTest {
             // A few requests per second cannot always show that a pause is more than chance.
             double most = count * (stall + (load.equals("arrivals: 5/s") ? pause : 300)) / 1e3;
             if (seconds < least || seconds > most) {
+                FailingInput.save(Long.toString(seed), MIGRATION.formatted(load, length, stall, pause) + "seed: " + seed);
                 wrong.add("seed %d, %s: %d stalls of %d ms, %d ms apart, have %s s%n"
                         .formatted(seed, load, count, stall, pause, seconds));
             }

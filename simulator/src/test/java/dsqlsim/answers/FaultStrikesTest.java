@@ -4,7 +4,8 @@ import static dsqlsim.answers.UserSystem.FAULT_AT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.PassStatus;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -14,9 +15,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class FaultStrikesTest implements AnswerProperty {
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(3, 240, 2000)));
+        checkAll(UserSystem.sequence(3));
     }
 
     @Override

@@ -17,8 +17,9 @@ import dsqlsim.kit.Dsqlsim;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.scale.ScaleModel;
-import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
+import dsqlsim.testing.OneSeed;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.List;
 import java.util.Random;
 import org.assertj.core.api.SoftAssertions;
@@ -96,21 +97,21 @@ class FourWaysAgreeTest implements AnswerProperty {
         String text = """
                 dsqlsim: 1
                 duration: 200s
-                repeat: 1
                 topology: {architecture: aurora-multi-az, regions: [us-east-1]}
                 workload: [{name: app, arrivals: 10/s, transactions: {reads: 1, writes: 1}, timeout: 2s}]
                 faults: [{id: x, at: 15s, for: %s, region-outage: us-east-1}]
                 objectives: {failures: {x: {rto: 60s, recover: %s}}}
                 """.formatted(length, recover);
 
-        assertThat(PassStatus.of(Dsqlsim.yaml(text).run().result())).isEqualTo(status);
+        assertThat(PassStatus.of(Dsqlsim.yaml(OneSeed.scenario(text)).run().result()))
+                .isEqualTo(status);
     }
 
     @Test
-    @Tag("campaign")
-    @FullOnly
+    @Tag("manual")
+    @Searched(SearchArea.ANSWERS)
     void onGeneratedSystems() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(1, 12, 120)));
+        checkAll(UserSystem.sequence(1));
     }
 
     @Override

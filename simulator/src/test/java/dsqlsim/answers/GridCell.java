@@ -115,6 +115,8 @@ record GridCell(GridSystem system, String fault) {
         List<GridCell> cells = all();
         return IntStream.range(0, cells.size())
                 .filter(each -> each % step == Campaign.firstSeed() % step)
+                .peek(each ->
+                        Campaign.input("cell-" + each + ".yaml", cells.get(each).text()))
                 .mapToObj(cells::get);
     }
 

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.List;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Tag;
@@ -15,9 +16,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class HarmlessFaultTest implements AnswerProperty {
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(6, 150, 3000)));
+        checkAll(UserSystem.sequence(6));
     }
 
     @Override

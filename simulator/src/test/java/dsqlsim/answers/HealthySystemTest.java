@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.answers.LoggedRun.LoggedRequest;
 import dsqlsim.report.PassStatus;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,9 +14,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class HealthySystemTest implements AnswerProperty {
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(30, 600, 5000)));
+        checkAll(UserSystem.sequence(30));
     }
 
     @Override

@@ -8,7 +8,8 @@ import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,9 +24,9 @@ class IdleStandbyTest implements AnswerProperty {
     private static final String CRASH = "crash: {role: adjudicator-standby}";
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(3, 60)));
+        checkAll(UserSystem.sequence(3));
     }
 
     @Override

@@ -9,6 +9,8 @@ import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.txn.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,10 +33,10 @@ class KnownOutageTest implements AnswerProperty {
     private static final int FAINT_SHOWN = 12_000;
 
     @Test
-    @Tag("campaign")
+    @Tag("slow")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        long first = Campaign.firstSeed();
-        for (long seed = first; seed < first + Campaign.size(300, 10_000, 100_000); seed++) {
+        for (long seed : Campaign.seeds(300)) {
             check(seed);
         }
     }

@@ -7,7 +7,8 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dsqlsim.answers.LoggedRun.LoggedRequest;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.PassStatus;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -34,11 +35,9 @@ class LogBoundsRtoTest implements AnswerProperty {
     }
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(24, 1000, 10_000)).stream()
-                .skip(Campaign.size(0, SharedRunsTest.SYSTEMS, 0))
-                .toList());
+        checkAll(UserSystem.sequence(24));
     }
 
     @Override

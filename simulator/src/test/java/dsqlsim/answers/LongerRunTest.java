@@ -12,7 +12,8 @@ import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.vocabulary.WarningKind;
 import java.util.List;
 import java.util.Optional;
@@ -27,9 +28,9 @@ class LongerRunTest implements AnswerProperty {
             List.of(WarningKind.UNFINISHED_OPERATION, WarningKind.PARTLY_TESTED_FAULT, WarningKind.SAMPLING_ERROR);
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(6, 500, 5000)));
+        checkAll(UserSystem.sequence(6));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dsqlsim.answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dsqlsim.answers.CauseOracle.Grade;
 import dsqlsim.answers.OrdinarySystem.Fault;
 import dsqlsim.answers.OrdinarySystem.Scope;
@@ -11,12 +12,13 @@ import dsqlsim.report.Outages;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.Rate;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,22 +38,19 @@ class LongestPhaseTest implements AnswerProperty {
             """;
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void noPrintedCauseOfAGeneratedSystemIsWrong() throws Exception {
         List<Grade> grades = new ArrayList<>();
-        for (UserSystem system :
-                UserSystem.sequence(Integer.getInteger("dsqlsim.phase.systems", Campaign.size(4, 300)))) {
-            Campaign.running("-Ddsqlsim.answers.only=" + system.seed);
-            CauseOracle.of(system).ifPresent(each -> grades.add(each.gradePrinted()));
-        }
-        assertShares("generated", grades, 0.2);
+        AnswerProperty property = system -> CauseOracle.of(system).ifPresent(each -> grades.add(gradeNotWrong(each)));
+        property.checkAll(UserSystem.sequence(4));
+        rateWithheld("generated", grades, 0.2);
     }
 
     /** Every fourth outage is that of a lost zone. */
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void nineOfTenOrdinaryOutagesHaveACauseAndNoneIsWrong() throws Exception {
-        int outages = Integer.getInteger("dsqlsim.phase.outages", Campaign.size(2, 160));
+        int outages = 2;
         List<Grade> grades = new ArrayList<>();
         for (OrdinarySystem system : OrdinarySystems.sequence(50 * outages)) {
             int scored = grades.size() - Collections.frequency(grades, Grade.NO_TIME);
@@ -59,23 +58,29 @@ class LongestPhaseTest implements AnswerProperty {
             if (scored < outages && system.isDsql() == (scored < outages / 2)) {
                 Fault first = system.faults().get(0);
                 Fault zone = new Fault(Scope.ZONE, first.atSeconds(), first.forSeconds(), "zone-outage: us-east-1a");
-                String text = (scored % 4 == 0 ? system.withFaults(List.of(zone)) : system).text();
-                CauseOracle.of(text).ifPresent(each -> grades.add(each.gradePrinted()));
+                boolean losesZone = (Campaign.firstSeed() + scored) % 4 == 0;
+                String text = (losesZone ? system.withFaults(List.of(zone)) : system).text();
+                CauseOracle.of(Campaign.input("scenario.yaml", text))
+                        .ifPresent(each -> grades.add(gradeNotWrong(each)));
             }
         }
-        assertShares("ordinary", grades, 0.1);
+        rateWithheld("ordinary", grades, 0.1);
     }
 
-    private static void assertShares(String name, List<Grade> grades, double withheldMax) {
-        Map<Grade, Integer> counts = new TreeMap<>();
-        grades.forEach(each -> counts.merge(each, 1, Integer::sum));
-        System.out.println(name + ": " + counts);
-        double scored = grades.size() - counts.getOrDefault(Grade.NO_TIME, 0);
-        assertThat(scored).isPositive();
-        assertThat(counts).as(name).doesNotContainKey(Grade.WRONG);
-        assertThat(counts.getOrDefault(Grade.WITHHELD, 0) / scored)
-                .as("%s: withheld", name)
-                .isLessThanOrEqualTo(withheldMax);
+    @CanIgnoreReturnValue
+    private static Grade gradeNotWrong(CauseOracle oracle) {
+        Grade grade = oracle.gradePrinted();
+        assertThat(grade).as("the printed cause").isNotEqualTo(Grade.WRONG);
+        return grade;
+    }
+
+    private static void rateWithheld(String kind, List<Grade> grades, double target) {
+        int scored = grades.size() - Collections.frequency(grades, Grade.NO_TIME);
+        if (!Campaign.isSearch()) {
+            assertThat(scored).isPositive();
+        }
+        Rate.atMost(
+                target, kind + " outages whose cause is withheld", Collections.frequency(grades, Grade.WITHHELD), scored);
     }
 
     /** The fault ends during the health checks, or while clients still have the old answer. */
@@ -151,7 +156,7 @@ class LongestPhaseTest implements AnswerProperty {
 
     @Override
     public void check(UserSystem system) throws InvalidScenario {
-        CauseOracle.of(system).ifPresent(each -> assertThat(each.gradePrinted()).isNotEqualTo(Grade.WRONG));
+        CauseOracle.of(system).ifPresent(LongestPhaseTest::gradeNotWrong);
     }
 
     /** Judges the cause of an outage, which can be open, in a run that shows its end. */

@@ -1,7 +1,5 @@
 package dsqlsim.answers;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.metric.Metric;
 import dsqlsim.metric.MetricCatalog;
@@ -19,7 +17,10 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
+import dsqlsim.testing.OneSeed;
+import dsqlsim.testing.Rate;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -30,13 +31,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Measures the verdicts of a default run against 100 other seeds. A limit that many seeds miss must not pass with a lucky seed, and a
- * limit that no seed misses must pass. {@code -Ddsqlsim.lucky.systems=N} sets the number of systems.
+ * limit that no seed misses must pass.
  */
-@FullOnly
+@Tag("manual")
 class LuckySeedTest {
     private static final int SEEDS = 100;
     private static final int MISSING_SEEDS = 30;
@@ -57,10 +59,11 @@ class LuckySeedTest {
     private final List<String> unverified = new ArrayList<>();
 
     @Test
+    @Searched(SearchArea.OTHER)
     void aVerdictIsThatOfMostSeeds() throws InvalidScenario, InterruptedException {
-        for (int number : Campaign.seeds(Integer.getInteger("dsqlsim.lucky.systems", Campaign.size(1, 10, 200)))) {
+        for (int number : Campaign.seeds(1)) {
             OrdinarySystem system = OrdinarySystems.generate(number);
-            String text = system.text().replaceFirst("seed: \\d+\n", "");
+            String text = Campaign.input("scenario.yaml", system.text().replaceFirst("seed: \\d+\n", ""));
             List<Map<String, Double>> runs = figures(text, number);
             Random random = new Random(number);
             List<String> roomy = new ArrayList<>();
@@ -72,15 +75,14 @@ class LuckySeedTest {
                 }
             }
             trySoundLimits(text, number, roomy);
-            System.out.println("After system " + number + ": lucky " + counts(lucky) + ", sound " + counts(sound));
         }
         System.out.println(unverified.size() + " lucky runs verify nothing: " + unverified + "\nLucky passes: "
                 + lucky.get(PassStatus.PASS) + "\nLucky and unknown: "
                 + lucky.get(PassStatus.UNKNOWN) + "\nSound and unknown: " + sound.get(Verdict.UNKNOWN)
                 + "\nSound and missed: " + sound.get(Verdict.MISSED));
-        assertThat(share(lucky, PassStatus.PASS)).as("lucky passes").isLessThanOrEqualTo(0.05);
-        assertThat(share(lucky, PassStatus.UNKNOWN)).as("undecided misses").isLessThanOrEqualTo(0.10);
-        assertThat(share(sound, Verdict.MET)).as("sound passes").isGreaterThanOrEqualTo(0.95);
+        Rate.atMost(0.05, "lucky seeds that pass", count(lucky, PassStatus.PASS), total(lucky));
+        Rate.atMost(0.10, "lucky seeds that are UNKNOWN", count(lucky, PassStatus.UNKNOWN), total(lucky));
+        Rate.atLeast(0.95, "sound limits that pass", count(sound, Verdict.MET), total(sound));
     }
 
     private static long seed(int system, int run) {
@@ -157,7 +159,7 @@ class LuckySeedTest {
 
     /** Counts the limits whose first run shows nothing but chance against them. A limit can also miss by its open waits, which the figures omit. */
     private void trySoundLimits(String text, int system, List<String> limits) {
-        RunResult once = run(text + "repeat: 1\n", system, limits);
+        RunResult once = run(OneSeed.scenario(text), system, limits);
         List<String> verifiable = once.expectations().stream()
                 .filter(each -> each.verdict() == Verdict.MET || isDoubtedByChance(each, once))
                 .map(ExpectationResult::text)
@@ -207,14 +209,11 @@ class LuckySeedTest {
         return metric.better() == Metric.Better.HIGHER;
     }
 
-    private static <K> Map<K, Integer> counts(Map<K, List<String>> cases) {
-        Map<K, Integer> counts = new TreeMap<>();
-        cases.forEach((key, each) -> counts.put(key, each.size()));
-        return counts;
+    private static <K> int count(Map<K, List<String>> cases, K key) {
+        return cases.getOrDefault(key, List.of()).size();
     }
 
-    private static <K> double share(Map<K, List<String>> cases, K key) {
-        return (double) cases.getOrDefault(key, List.of()).size()
-                / cases.values().stream().mapToInt(List::size).sum();
+    private static int total(Map<?, List<String>> cases) {
+        return cases.values().stream().mapToInt(List::size).sum();
     }
 }

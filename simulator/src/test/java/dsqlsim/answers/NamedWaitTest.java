@@ -10,7 +10,8 @@ import dsqlsim.report.OpenQuestions.PendingChange;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.vocabulary.RecoveryPhase;
 import java.util.List;
 import java.util.Objects;
@@ -29,9 +30,9 @@ class NamedWaitTest implements AnswerProperty {
     private static final Pattern TIME = Pattern.compile("([\\d.]+)(ms|s|m|h|d)\\b");
 
     @TestFactory
-    @Tag("campaign")
+    @Searched(SearchArea.OTHER)
     Stream<DynamicTest> holds() {
-        return GridCell.every(Campaign.size(41, 3, 1))
+        return GridCell.every(41)
                 .map(cell -> DynamicTest.dynamicTest(cell.toString(), () -> check(cell)));
     }
 

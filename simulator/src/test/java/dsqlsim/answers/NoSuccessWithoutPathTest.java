@@ -4,7 +4,8 @@ import static dsqlsim.answers.UserSystem.FAULT_AT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.answers.LoggedRun.LoggedRequest;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,9 +14,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class NoSuccessWithoutPathTest implements AnswerProperty {
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(5, 300, 3000)));
+        checkAll(UserSystem.sequence(5));
     }
 
     @Override

@@ -7,7 +7,8 @@ import dsqlsim.assess.matrix.CellMeasurement;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.Verdict;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,9 +19,9 @@ class ObjectiveOnlyJudgesRowTest implements AnswerProperty {
     private static final double MARGIN_SECONDS = 1;
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(3, 80, 1000)));
+        checkAll(UserSystem.sequence(3));
     }
 
     @Override

@@ -77,6 +77,23 @@ record OrdinarySystem(
         return new OrdinarySystem(seed, architecture, shards, seconds, workloads, faults);
     }
 
+    /** Returns a scenario with limits, and with a change after which no run can prove them. The seed selects the change. */
+    String textWithPlantedDoubt() {
+        String limits = "objectives: {rto: 3s}\nexpect: [throughput > 0/s]\n";
+        if (seed % 3 == 0) {
+            String types = "[{name: often, weight: 1000000, reads: 1}, {name: rare, writes: 1}]";
+            return withWorkloads(List.of(workloads.getFirst().with("transactions", types)))
+                            .text()
+                    + limits;
+        }
+        if (seed % 3 == 1 && isDsql()) {
+            return text() + limits + "isolation: serializable\n";
+        }
+        return withFaults(List.of(new Fault(Scope.ZONE, 0, 0, "zone-outage: us-east-1b")))
+                        .text()
+                + limits;
+    }
+
     /** Returns the scenario file. It has no objectives, so a test can append them. */
     String text() {
         return """

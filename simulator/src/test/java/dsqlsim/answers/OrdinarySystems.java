@@ -27,11 +27,10 @@ final class OrdinarySystems {
         database = new OrdinarySystem(seed, architecture, choices.between(1, 2), 0, List.of(), List.of());
     }
 
-    /** Returns the systems of a campaign. {@code -Ddsqlsim.rewrites.only=SEED} selects one. */
+    /** Returns the systems of consecutive seeds, from the first seed of the campaign. */
     static List<OrdinarySystem> sequence(int count) {
-        Long only = Long.getLong("dsqlsim.rewrites.only");
         long first = Campaign.firstSeed();
-        return (only == null ? LongStream.range(first, first + count) : LongStream.of(only))
+        return LongStream.range(first, first + count)
                 .mapToObj(OrdinarySystems::generate)
                 .toList();
     }

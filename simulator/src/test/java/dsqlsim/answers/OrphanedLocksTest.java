@@ -6,6 +6,7 @@ import com.google.common.collect.ObjectArrays;
 import dsqlsim.assess.advice.Assessments;
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.report.PassStatus;
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +35,7 @@ class OrphanedLocksTest {
         assertThat(forwarded("--set=duration=500s", "--set=workload.app.keys.space=300"))
                 .startsWith("FAIL")
                 .contains("aurora-global.forwarding-idle = 300s");
-        assertThat(forwarded("--set=duration=125s", "--set=aurora-global.forwarding-idle=10s"))
+        assertThat(forwarded(OneSeed.arguments("--set=duration=125s", "--set=aurora-global.forwarding-idle=10s")))
                 .startsWith("PASS");
     }
 
@@ -157,7 +158,7 @@ class OrphanedLocksTest {
     void onlyLocksThatCanFillThePoolWithholdAPass(int keys, String timeout, String keepAlive, PassStatus status)
             throws IOException {
         CommandAnswer answer = CommandAnswer.of(
-                text("locks-of-a-lost-zone"),
+                OneSeed.scenario(text("locks-of-a-lost-zone")),
                 "run",
                 "--no-checks",
                 "--set=workload.web.keys.space=" + keys,

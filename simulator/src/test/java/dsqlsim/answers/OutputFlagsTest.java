@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.report.PassStatus;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.OneSeed;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,9 +24,9 @@ class OutputFlagsTest implements AnswerProperty {
     Path folder;
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(1, 40, 400)));
+        checkAll(UserSystem.sequence(1));
     }
 
     @Test
@@ -35,8 +37,8 @@ class OutputFlagsTest implements AnswerProperty {
 
     @Override
     public void check(UserSystem system) throws Exception {
-        String text = MetricOraclesTest.scenarioOf(system)
-                + system.choices.any("", system.questions().replace("repeat: 2\n", ""));
+        String text = OneSeed.scenario(MetricOraclesTest.scenarioOf(system)
+                + system.choices.any("", system.questions().replace("repeat: 2\n", "")));
         Path own = Files.createTempDirectory(folder, "run");
         List<String> flags = new ArrayList<>(List.of("--verbose", "--link"));
         Map<String, String> files = new TreeMap<>(Map.of(

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.assess.AdviceChecks;
 import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,9 +15,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class OwnFaultAdviceTest implements AnswerProperty {
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(1, 10, 100)));
+        checkAll(UserSystem.sequence(1));
     }
 
     /** A remedy's run ends between two outages. */

@@ -8,6 +8,8 @@ import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,11 +27,11 @@ class PassLastsTest implements AnswerProperty {
     private static final int LONG_SECONDS = 3_720;
 
     @TestFactory
-    @Tag("campaign")
+    @Searched(SearchArea.OTHER)
     Stream<DynamicTest> holds() {
-        boolean full = Campaign.isFull();
-        return GridCell.every(Campaign.size(23, 3, 1))
-                .filter(cell -> full || cell.system().compareTo(GridCell.GridSystem.LWW) < 0)
+        // An hour of DSQL or of two active regions takes too long for the sample.
+        return GridCell.every(Campaign.isSearch() ? 101 : 23)
+                .filter(cell -> Campaign.isSearch() || cell.system().compareTo(GridCell.GridSystem.LWW) < 0)
                 .map(cell -> DynamicTest.dynamicTest(cell.toString(), () -> check(cell)));
     }
 

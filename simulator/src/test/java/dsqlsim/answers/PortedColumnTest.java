@@ -9,7 +9,8 @@ import dsqlsim.cli.CommandAnswer;
 import dsqlsim.refit.Port;
 import dsqlsim.scenario.Architectures;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,9 +31,9 @@ class PortedColumnTest implements AnswerProperty {
     Path folder;
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.OTHER)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(1, 40, 300)));
+        checkAll(UserSystem.sequence(1));
     }
 
     /** Returns a random architecture to which a scenario can move. */

@@ -15,6 +15,9 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.sensitivity.RangeStudy;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.Rate;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.vocabulary.RecoveryPhase;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -34,14 +37,14 @@ class RangeCoverageTest implements AnswerProperty {
     private static final int MAX_OUTSIDE = 7;
 
     private int runs;
-    private int outside;
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(1, 36, 400)));
-        assertThat(runs).isPositive();
-        assertThat(outside).isLessThanOrEqualTo(runs / 10);
+        checkAll(UserSystem.sequence(1));
+        if (!Campaign.isSearch()) {
+            assertThat(runs).isPositive();
+        }
     }
 
     @Override
@@ -67,7 +70,7 @@ class RangeCoverageTest implements AnswerProperty {
                         (each < range.low() && !range.orLess()) || (range.high() != null && each > range.high()))
                 .toList();
         runs += RUNS;
-        outside += missed.size();
+        Rate.atMost(0.1, "runs outside their range", missed.size(), RUNS);
         assertThat(missed).as("runs of %s outside %s", fault, range.text()).hasSizeLessThanOrEqualTo(MAX_OUTSIDE);
         assertThat(range.restsOn().stream().filter(id -> !moves(id, scenario, range, rerun)))
                 .as("parameters without an effect on %s", fault)

@@ -11,6 +11,8 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.sensitivity.RangeStudy;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,14 +35,16 @@ class RangeEndsTest implements AnswerProperty {
     private int compared;
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
         try {
-            checkAll(UserSystem.sequence(Campaign.size(1, 30, 300)));
+            checkAll(UserSystem.sequence(1));
         } finally {
             System.out.println("Ranges with a stated wait: " + compared);
         }
-        assertThat(compared).isPositive();
+        if (!Campaign.isSearch()) {
+            assertThat(compared).isPositive();
+        }
     }
 
     @Override

@@ -7,6 +7,8 @@ import dsqlsim.render.page.RunReport;
 import dsqlsim.render.text.TerminalReport;
 import dsqlsim.report.RunResult;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,10 +28,10 @@ class RecordedFactsTest implements AnswerProperty {
     private final Map<String, Integer> compared = new TreeMap<>();
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
         try {
-            checkAll(UserSystem.sequence(Integer.getInteger("dsqlsim.facts.systems", Campaign.size(3, 3, 3000))));
+            checkAll(UserSystem.sequence(3));
         } finally {
             System.out.println("Compared facts: " + compared);
         }
@@ -189,9 +191,10 @@ class RecordedFactsTest implements AnswerProperty {
     }
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void aFaultAfterManyHarmlessOnesKeepsItsLines() throws Exception {
-        for (int i = 0; i < Campaign.size(1, 12); i++) {
+        for (int seed : Campaign.seeds(1)) {
+            int i = seed % 12;
             int count = 300 + 37 * i;
             int at = count / 10 + 5;
             String later = "{at: " + at + "s, for: 6s, zone-outage: us-east-1a}, {at: " + (at + 1)

@@ -6,7 +6,8 @@ import dsqlsim.assess.matrix.AssessmentRequest;
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.parse.ScenarioReader;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,9 +37,9 @@ class ReviewColumnsTest implements AnswerProperty {
     private Path temporary;
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.OTHER)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(1, 20, 120)));
+        checkAll(UserSystem.sequence(1));
     }
 
     @Override

@@ -7,8 +7,8 @@ import dsqlsim.report.OpenQuestions.RtoDoubt;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -31,9 +31,9 @@ class ShareOfFailuresTest implements AnswerProperty {
             """;
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(5, 100)));
+        checkAll(UserSystem.sequence(5));
     }
 
     @Override
@@ -70,7 +70,8 @@ class ShareOfFailuresTest implements AnswerProperty {
 
     /** About 8 % of the transactions conflict in normal operation, and about 10 % without one zone. */
     @Test
-    @FullOnly
+    @Tag("long")
+    @Searched(SearchArea.ANSWERS)
     void theUsualFailuresOfAHotRowProlongNoOutage() throws Exception {
         String text = """
                 dsqlsim: 1
@@ -94,7 +95,7 @@ class ShareOfFailuresTest implements AnswerProperty {
                     .as("twice the usual failures")
                     .isNotEqualTo(PassStatus.PASS);
         };
-        property.checkAll(UserSystem.sequence(Campaign.size(1, 40)));
+        property.checkAll(UserSystem.sequence(1));
     }
 
     @Test

@@ -1,17 +1,18 @@
 package dsqlsim.answers;
 
-import dsqlsim.testing.FullOnly;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Five oracles check the same runs. In {@code .ci/full}, this campaign replaces the first systems of their own campaigns. */
+/** Five oracles check the same runs. */
 class SharedRunsTest implements AnswerProperty {
-    static final int SYSTEMS = 300;
-
     @Test
-    @FullOnly
+    @Tag("long")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(SYSTEMS));
+        checkAll(UserSystem.sequence(2));
     }
 
     @Override

@@ -11,7 +11,8 @@ import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.Outages;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.vocabulary.RecoveryPhase;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -28,9 +29,9 @@ class ShortenedWaitTest implements AnswerProperty {
     private static final double MARGIN_SECONDS = 1;
 
     @TestFactory
-    @Tag("campaign")
+    @Searched(SearchArea.OTHER)
     Stream<DynamicTest> holds() {
-        return GridCell.every(Campaign.size(53, 3, 1))
+        return GridCell.every(53)
                 .map(cell -> DynamicTest.dynamicTest(cell.toString(), () -> check(cell)));
     }
 

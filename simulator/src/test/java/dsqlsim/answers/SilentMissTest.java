@@ -11,25 +11,26 @@ import dsqlsim.kit.RunOutcome;
 import dsqlsim.kit.SearchOutcome;
 import dsqlsim.lab.LabAssessment;
 import dsqlsim.lab.LabEngine;
+import dsqlsim.report.PassStatus;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.OneSeed;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** No gate passes a planted miss in silence: its answer is not PASS, or it names what it did not judge. */
 class SilentMissTest {
@@ -59,8 +60,6 @@ class SilentMissTest {
     private static final List<String> OTHER_SUBJECTS =
             List.of("drill", "serve", "history", "RunOutcome.hasNoViolation");
 
-    private static final Map<Integer, PlantedMiss> PLANTED = new ConcurrentHashMap<>();
-
     @TempDir
     private Path folder;
 
@@ -85,45 +84,62 @@ class SilentMissTest {
                 .containsExactlyInAnyOrderElementsOf(known);
     }
 
-    /** {@code -Ddsqlsim.gates.named=REGEX} selects some gates. */
-    static Stream<Arguments> gates() {
-        return GATES.stream()
-                .filter(each -> each.name().matches(System.getProperty("dsqlsim.gates.named", ".*")))
-                .map(each -> Arguments.of(Named.of(each.name(), each)));
+    /** The seed selects the kind of miss. The seed 0 has an expectation. */
+    @TestFactory
+    @Tag("long")
+    @Searched(SearchArea.OTHER)
+    Stream<DynamicTest> holdsInEveryGate() {
+        return checks(GATES, planted(0));
     }
 
-    /** {@code -Ddsqlsim.gates.only=7,9} selects some systems. */
-    @ParameterizedTest
-    @MethodSource("gates")
+    @TestFactory
     @Tag("slow")
-    @Tag("campaign")
-    void holdsIn(Gate gate) throws Exception {
-        String only = System.getProperty("dsqlsim.gates.only");
-        // The sample has an expectation for every gate, and an added fault for the Java builders.
-        int count = Campaign.size(JavaGates.RUNS.contains(gate) ? 2 : 1, 10, 400);
-        List<Integer> numbers = only == null
-                ? IntStream.range(0, count).boxed().toList()
-                : Stream.of(only.split(",", -1)).map(Integer::valueOf).toList();
-        List<String> failures = new ArrayList<>();
-        for (int number : numbers) {
-            Campaign.running("-Ddsqlsim.gates.only=" + number);
-            PlantedMiss miss = PLANTED.computeIfAbsent(number, SilentMissTest::planted);
-            try {
-                gate.check().check(miss, Files.createTempDirectory(folder, "gate"));
-            } catch (AssertionError | RuntimeException e) {
-                Path file = Files.createDirectories(Path.of("target/answers"))
-                        .resolve("miss-" + miss.system().seed() + ".yaml");
-                failures.add("system " + number + ", " + Files.writeString(file, miss.text()) + ": "
-                        + e.toString().replaceAll("\\s+", " "));
-            }
+    Stream<DynamicTest> holdsForAnAddedFaultInTheJavaBuilders() {
+        return checks(JavaGates.RUNS, planted(1));
+    }
+
+    /** Most systems meet an RTO of an hour, and none passes with a planted doubt. */
+    @ParameterizedTest
+    @ValueSource(strings = {"sweep", "risk"})
+    @Tag("slow")
+    @Searched(SearchArea.OTHER)
+    void aStudyExitsWithZeroOnlyIfItPasses(String command) throws Exception {
+        OrdinarySystem system = OrdinarySystems.generate(Campaign.firstSeed());
+        String risk = "risk: [{zone-outage: us-east-1a, per-year: 1, for: 5s}]\n";
+        for (String text : List.of(system.text() + "objectives: {rto: 1h}\n", system.textWithPlantedDoubt())) {
+            String file =
+                    Campaign.input(command + ".yaml", command.equals("sweep") ? OneSeed.scenario(text) : text + risk);
+            CommandAnswer answer = command.equals("sweep")
+                    ? CommandAnswer.of(file, command, "--vary=workload.app.timeout=4s")
+                    : CommandAnswer.of(file, command, "--architectures=" + system.architecture(), "--runs=2");
+            // A sweep has a status for each point, and no badge.
+            boolean misses = command.equals("sweep")
+                    ? answer.text().matches("(?s).*\\b(FAIL|UNKNOWN)\\b.*")
+                    : List.of(PassStatus.FAIL, PassStatus.UNKNOWN).contains(answer.badge());
+            assertThat(answer.status() != 0).as("%s%n%s", file, answer.text()).isEqualTo(misses);
         }
-        assertThat(failures).as(gate.name()).isEmpty();
+    }
+
+    /** {@code -Ddsqlsim.gates.named=REGEX} selects some gates. */
+    private Stream<DynamicTest> checks(List<Gate> gates, PlantedMiss miss) {
+        Campaign.input("miss.yaml", miss.text());
+        return gates.stream()
+                .filter(gate -> gate.name().matches(System.getProperty("dsqlsim.gates.named", ".*")))
+                .map(gate -> DynamicTest.dynamicTest(gate.name(), () -> check(gate, miss)));
+    }
+
+    private void check(Gate gate, PlantedMiss miss) throws Exception {
+        try {
+            gate.check().check(miss, Files.createTempDirectory(folder, "gate"));
+        } catch (AssertionError | RuntimeException e) {
+            throw new AssertionError(FailingInput.save("miss-" + miss.system().seed(), miss.text()) + ": " + e, e);
+        }
     }
 
     /** Returns the first system of a number's seeds that passes. The kinds of miss take turns. */
     private static PlantedMiss planted(int number) {
         long first = Campaign.firstSeed() + 1_000L * number;
-        MissKind kind = MissKind.values()[number % MissKind.values().length];
+        MissKind kind = MissKind.values()[(Campaign.firstSeed() + number) % MissKind.values().length];
         return LongStream.range(first, first + 1_000)
                 .mapToObj(seed -> PlantedMiss.of(seed, kind))
                 .flatMap(Optional::stream)

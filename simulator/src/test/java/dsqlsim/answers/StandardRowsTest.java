@@ -9,7 +9,8 @@ import dsqlsim.assess.advice.Assessments;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.PassStatus;
 import dsqlsim.scenario.InvalidScenario;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -25,9 +26,9 @@ class StandardRowsTest implements AnswerProperty {
     private static final double LONGEST_SECONDS = 80;
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.OTHER)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(2, 120, 1000)));
+        checkAll(UserSystem.sequence(2));
     }
 
     @Override

@@ -8,10 +8,12 @@ import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.Rate;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.txn.Outcome;
 import dsqlsim.workload.ArrivalsSpec.OpenLoop;
 import dsqlsim.workload.WorkloadSpec;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -39,52 +41,45 @@ class StatisticalRewritesTest {
     private record Answer(double rtoSeconds, double runRtoSeconds, double unservedShare, double abortRate) {}
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.VERDICTS)
     void atMostOnePairInFiftyDiffers() throws Exception {
-        List<String> differences = new ArrayList<>();
-        int pairs = 0;
-        for (OrdinarySystem system : systems()) {
-            Campaign.running("-Ddsqlsim.rewrites.only=" + system.seed());
-            List<Answer> original = new ArrayList<>();
-            for (Map.Entry<String, OrdinarySystem> rewrite : rewrites(system).entrySet()) {
-                pairs++;
-                List<Answer> rewritten = new ArrayList<>();
-                // Further seeds only widen the ranges, so they cannot separate a pair that agrees.
-                do {
-                    if (original.size() == rewritten.size()) {
-                        original.add(answer(system, original.size()));
-                    }
-                    rewritten.add(answer(rewrite.getValue(), rewritten.size()));
-                } while (differ(original, rewritten) && rewritten.size() < SEEDS);
-                if (differ(original, rewritten)) {
-                    Path folder = Files.createDirectories(Path.of("target/rewrites"));
-                    Path file = folder.resolve(system.seed() + "-" + rewrite.getKey() + ".yaml");
-                    Files.writeString(folder.resolve(system.seed() + ".yaml"), system.text());
-                    Files.writeString(file, rewrite.getValue().text());
-                    differences.add(file.toString());
-                    System.out.println(file + " gives\n  " + rewritten + " instead of\n  " + original);
+        OrdinarySystem system = system();
+        Map<String, OrdinarySystem> rewrites = rewrites(system);
+        List<Answer> original = new ArrayList<>();
+        int differing = 0;
+        for (Map.Entry<String, OrdinarySystem> rewrite : rewrites.entrySet()) {
+            List<Answer> rewritten = new ArrayList<>();
+            // Further seeds only widen the ranges, so they cannot separate a pair that agrees.
+            do {
+                if (original.size() == rewritten.size()) {
+                    original.add(answer(system, original.size()));
                 }
+                rewritten.add(answer(rewrite.getValue(), rewritten.size()));
+            } while (differ(original, rewritten) && rewritten.size() < SEEDS);
+            if (differ(original, rewritten)) {
+                differing++;
+                String name = system.seed() + "-" + rewrite.getKey();
+                FailingInput.save(name + "-original", system.text());
+                Path file = FailingInput.save(name, rewrite.getValue().text());
+                System.out.println(file + " gives\n  " + rewritten + " instead of\n  " + original);
             }
         }
-        System.out.println(differences.size() + " of " + pairs + " pairs differ");
-        assertThat(differences).hasSizeLessThanOrEqualTo(pairs / 50);
+        Rate.atMost(0.02, "rewrites whose figures differ", differing, rewrites.size());
     }
 
     /** The sample is one cheap system whose leader loses a link. All rewrites apply to it. */
-    private static List<OrdinarySystem> systems() {
-        List<OrdinarySystem> all =
-                OrdinarySystems.sequence(Integer.getInteger("dsqlsim.rewrites", Campaign.size(600, 60, 600)));
-        if (Campaign.isFull() || Integer.getInteger("dsqlsim.rewrites") != null || all.size() == 1) {
-            return all;
+    private static OrdinarySystem system() {
+        if (Campaign.isSearch()) {
+            return OrdinarySystems.generate(Campaign.firstSeed());
         }
-        return List.of(all.stream()
+        return OrdinarySystems.sequence(600).stream()
                 .filter(each -> each.isDsql() && !each.hasTwoRegions() && each.shards() == 1)
                 .filter(each ->
                         each.workloads().get(0).has("arrivals") && each.faults().size() == 1)
                 .filter(each -> each.faults().get(0).action().startsWith("partition: {between: [us-east-1a"))
                 .map(each -> each.withDuration(each.faults().get(0).atSeconds() + 14))
                 .findFirst()
-                .orElseThrow());
+                .orElseThrow();
     }
 
     /** Returns the rewrites that apply to a system, by name. */

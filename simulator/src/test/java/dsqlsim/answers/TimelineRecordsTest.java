@@ -10,7 +10,8 @@ import dsqlsim.render.summary.Summary;
 import dsqlsim.render.text.TerminalReport;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.SystemEvent;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.vocabulary.EventTypes;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,9 +34,9 @@ class TimelineRecordsTest implements AnswerProperty {
     }
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(6, 6, 3000)));
+        checkAll(UserSystem.sequence(6));
     }
 
     @Test

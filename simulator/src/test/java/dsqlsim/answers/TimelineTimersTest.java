@@ -17,6 +17,9 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.Rate;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.workload.JdbcClients;
 import dsqlsim.workload.RoutingSpec.By;
 import java.math.BigDecimal;
@@ -57,14 +60,21 @@ class TimelineTimersTest implements AnswerProperty {
     private int doubledTimers;
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        AnswerProperty values = system -> firstMiss(system).ifPresent(each -> misses.add(system.seed + ": " + each));
-        values.checkAll(UserSystem.sequence(Campaign.size(3, 200, 2000)));
+        AnswerProperty values = system -> {
+            Optional<String> miss = firstMiss(system);
+            if (miss.isPresent()) {
+                misses.add(FailingInput.save("timer-" + system.seed, system.store().text()) + ": " + miss.get());
+            }
+        };
+        values.checkAll(UserSystem.sequence(3));
         System.out.println(misses.size() + " misses in " + systemsWithTimers + " systems with timers, and "
                 + doubledTimers + " doubled timers\n" + String.join("\n", misses));
-        assertThat(systemsWithTimers).isPositive();
-        assertThat(misses).hasSizeLessThanOrEqualTo(systemsWithTimers / 10);
+        if (!Campaign.isSearch()) {
+            assertThat(systemsWithTimers).isPositive();
+        }
+        Rate.atMost(0.1, "systems in which a doubled timer delays nothing", misses.size(), systemsWithTimers);
     }
 
     @Override

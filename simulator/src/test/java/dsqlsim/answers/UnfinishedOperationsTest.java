@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,6 +93,7 @@ class UnfinishedOperationsTest {
     }
 
     private static Dsqlsim scenario(String name) throws IOException {
-        return Dsqlsim.yaml(Files.readString(Path.of("src/test/resources/dsqlsim/unfinished", name + ".yaml")));
+        Path file = Path.of("src/test/resources/dsqlsim/unfinished", name + ".yaml");
+        return Dsqlsim.yaml(OneSeed.scenario(Files.readString(file)));
     }
 }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dsqlsim.answers.UnresolvedInput.Check;
-import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,7 +25,7 @@ class UnresolvedInputsTest {
 
     @ParameterizedTest
     @MethodSource("inputs")
-    @FullOnly
+    @Tag("long")
     void keepsItsSymptom(UnresolvedInput input) throws Exception {
         for (Check check : input.checks()) {
             assertThat(input.outcome(check))

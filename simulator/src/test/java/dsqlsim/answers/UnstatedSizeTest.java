@@ -7,6 +7,7 @@ import dsqlsim.kit.Dsqlsim;
 import dsqlsim.report.CostEstimate;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,6 @@ class UnstatedSizeTest {
                 dsqlsim: 1
                 duration: 3s
                 warmup: 1s
-                repeat: 1
                 topology: {architecture: %s, regions: [%s]}
                 settings: {%s}
                 workload: [{name: app, region: us-east-1, arrivals: %d/s, transactions: {reads: 2, writes: 2, statements: 4}}]
@@ -73,7 +73,6 @@ class UnstatedSizeTest {
     private static String compared(String setting) throws IOException {
         String text = system("aurora-multi-az", 100, "measure.pass-share: 75%, " + setting)
                         .replace("duration: 3s", "duration: 20s")
-                        .replace("repeat: 1\n", "")
                 + "faults: [{at: 3s, for: 1s, load: {workload: app, factor: x1.1}}]\nobjectives: {rto: 10m}\n";
         return CommandAnswer.of(text, "compare", "--architectures=aurora-multi-az,dsql-single-region")
                 .text()
@@ -81,6 +80,6 @@ class UnstatedSizeTest {
     }
 
     private static RunResult run(String text) {
-        return Dsqlsim.yaml(text).run().result();
+        return Dsqlsim.yaml(OneSeed.scenario(text)).run().result();
     }
 }

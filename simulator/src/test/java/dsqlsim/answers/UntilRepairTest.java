@@ -8,7 +8,8 @@ import dsqlsim.report.FaultResult;
 import dsqlsim.run.play.Options;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,9 +22,9 @@ class UntilRepairTest implements AnswerProperty {
     private static final int LONG_SECONDS = 1_500;
 
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(Campaign.size(4, 100, 2000)));
+        checkAll(UserSystem.sequence(4));
     }
 
     @Override

@@ -163,9 +163,10 @@ public final class UserSystem {
     }
 
     /**
-     * Returns the systems of a campaign. Each is the candidate with the most new pairs of features. {@code -Ddsqlsim.answers.count=N}
-     * sets its size, and {@code -Ddsqlsim.answers.only=SEED,...} repeats single systems. The name of a
-     * {@link StoredSystem} can replace a seed.
+     * Returns the systems of a property. With the seed 0, each is the candidate with the most new pairs of features. The search takes
+     * consecutive seeds, because that choice begins every short sequence with the architecture that has the most features.
+     *
+     * <p>{@code -Ddsqlsim.answers.only=SEED,...} repeats single systems. The name of a {@link StoredSystem} can replace a seed.
      */
     public static List<UserSystem> sequence(int count, Map<String, String> fixed) {
         String only = System.getProperty("dsqlsim.answers.only");
@@ -179,10 +180,11 @@ public final class UserSystem {
         long next = Campaign.firstSeed();
         Set<String> covered = new HashSet<>(); // Looked up, never iterated.
         List<UserSystem> systems = new ArrayList<>();
-        while (systems.size() < Integer.getInteger("dsqlsim.answers.count", count)) {
+        while (systems.size() < count) {
             UserSystem best = null;
             long most = -1;
-            for (int i = 0; i < (systems.size() < PAIRWISE ? CANDIDATES : 1); i++) {
+            int candidates = Campaign.isSearch() || systems.size() >= PAIRWISE ? 1 : CANDIDATES;
+            for (int i = 0; i < candidates; i++) {
                 UserSystem candidate = new UserSystem(next++, fixed);
                 long added = candidate.choices.pairs().stream()
                         .filter(each -> !covered.contains(each))

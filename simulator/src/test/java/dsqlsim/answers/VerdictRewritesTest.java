@@ -9,13 +9,13 @@ import dsqlsim.report.ObservedOutages;
 import dsqlsim.report.PassStatus;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dsqlsim.testing.Rate;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -42,41 +42,24 @@ class VerdictRewritesTest {
     /** The answers for one system, by scenario text and seed. */
     private final Map<String, Answer> answers = new HashMap<>();
 
-    /** The runs that pass with an outage beyond the objectives of all their faults. */
-    private final List<String> falsePasses = new ArrayList<>();
-
     @Test
-    @Tag("campaign")
+    @Searched(SearchArea.VERDICTS)
     void atMostOnePairInAHundredDiffers() throws Exception {
-        List<String> differences = new ArrayList<>();
-        Map<String, Integer> pairs = new TreeMap<>();
-        for (OrdinarySystem system : systems()) {
-            Campaign.running("-Ddsqlsim.rewrites.only=" + system.seed());
-            answers.clear();
-            for (Rewrite rewrite : new VerdictRewrites(system).all()) {
-                pairs.merge(rewrite.name(), 1, Integer::sum);
-                if (differs(rewrite, system.seed())) {
-                    Path folder = Files.createDirectories(Path.of("target/rewrites"));
-                    String name = system.seed() + "-" + rewrite.name();
-                    Files.writeString(folder.resolve(name + "-original.yaml"), rewrite.original());
-                    differences.add(Files.writeString(folder.resolve(name + ".yaml"), rewrite.rewritten())
-                            .toString());
-                    System.out.println(name + " gives\n  " + answer(rewrite.rewritten(), system.seed())
-                            + " instead of\n  " + answer(rewrite.original(), system.seed()));
-                }
+        int seed = Campaign.firstSeed();
+        // Every second system has a gray failure.
+        OrdinarySystem system = seed % 2 == 0 ? OrdinarySystems.withGrayFailure(seed) : OrdinarySystems.generate(seed);
+        List<Rewrite> rewrites = new VerdictRewrites(system).all();
+        int differing = 0;
+        for (Rewrite rewrite : rewrites) {
+            if (differs(rewrite, seed)) {
+                differing++;
+                String name = seed + "-" + rewrite.name();
+                FailingInput.save(name + "-original", rewrite.original());
+                System.out.println(FailingInput.save(name, rewrite.rewritten()) + " gives\n  "
+                        + answer(rewrite.rewritten(), seed) + " instead of\n  " + answer(rewrite.original(), seed));
             }
         }
-        int count = pairs.values().stream().mapToInt(Integer::intValue).sum();
-        System.out.println(differences.size() + " of " + count + " pairs differ. Pairs: " + pairs);
-        assertThat(falsePasses).isEmpty();
-        assertThat(differences).hasSizeLessThanOrEqualTo(count / 100);
-    }
-
-    /** Every second system has a gray failure. */
-    private static List<OrdinarySystem> systems() {
-        return OrdinarySystems.sequence(Integer.getInteger("dsqlsim.rewrites", Campaign.size(1, 30, 300))).stream()
-                .map(each -> each.seed() % 2 == 0 ? OrdinarySystems.withGrayFailure(each.seed()) : each)
-                .toList();
+        Rate.atMost(0.01, "rewrites whose verdicts differ", differing, rewrites.size());
     }
 
     /** Two objectives judge the same log, so one seed decides. Two logs can differ by chance, so a second of three seeds must agree. */
@@ -125,8 +108,10 @@ class VerdictRewritesTest {
                     .mapToDouble(
                             each -> run.scenario.objectiveOf(each).orElseThrow().rtoNanos() / 1e9)
                     .reduce(0, Math::max);
-            if (answer.status == PassStatus.PASS && answer.rtoSeconds > allowedSeconds) {
-                falsePasses.add("%s with seed %d of%n%s".formatted(answer, seed, text));
+            if (answer.status == PassStatus.PASS) {
+                assertThat(answer.rtoSeconds)
+                        .as("the outage of a pass with seed %d of%n%s", seed, text)
+                        .isLessThanOrEqualTo(allowedSeconds);
             }
             answers.put(key, answer);
         }

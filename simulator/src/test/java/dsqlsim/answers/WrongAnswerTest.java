@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.explore.SourcePatch;
 import dsqlsim.kernel.Simulation.SimulationFailure;
-import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -24,8 +23,7 @@ public class WrongAnswerTest {
     private static final Path MUTANTS = Path.of("src/test/resources/dsqlsim/wrong-answers");
 
     @TestFactory
-    @FullOnly
-    @Tag("campaign")
+    @Tag("long")
     Stream<DynamicTest> isFound(@TempDir Path folder) throws IOException {
         return mutants().stream()
                 .filter(each -> each.getFileName()

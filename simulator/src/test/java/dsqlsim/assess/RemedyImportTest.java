@@ -14,7 +14,7 @@ import dsqlsim.assess.remedy.SystemChange;
 import dsqlsim.cli.ImportedText;
 import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.report.Verdict;
-import dsqlsim.testing.Campaign;
+import dsqlsim.testing.FullCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,16 +105,13 @@ class RemedyImportTest {
     }
 
     static Stream<List<String>> sample() {
-        return Campaign.isFull()
-                ? cases()
-                : cases().filter(each ->
-                        each.get(0).startsWith("Rds") || each.get(0).startsWith("Aurora instance Backup"));
+        return cases().filter(each -> FullCheck.includes(each.get(0).equals("Rds MultiAZ=false")));
     }
 
     @ParameterizedTest
     @MethodSource("sample")
     @Tag("slow")
-    @Tag("campaign")
+    @Tag("sampled")
     void aRemedySurvivesItsImport(List<String> columns) throws IOException {
         String[] objective = columns.get(1).split(" ", 2);
         String row = objective[0];

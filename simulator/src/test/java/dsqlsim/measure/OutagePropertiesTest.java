@@ -18,6 +18,8 @@ import dsqlsim.report.ServiceReturn;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import dsqlsim.txn.Attempt;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
@@ -32,14 +34,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Properties of outages on generated scenarios of every architecture. All properties share the two runs of a scenario. Set
- * {@code dsqlsim.outage.from} and {@code dsqlsim.outage.runs} to choose the seeds.
- */
-@Tag("campaign")
+/** Properties of outages on generated scenarios of every architecture. All properties share the two runs of a scenario. */
+@Tag("slow")
 class OutagePropertiesTest {
-    private static final int FROM = Integer.getInteger("dsqlsim.outage.from", Campaign.firstSeed());
-    private static final int RUNS = Integer.getInteger("dsqlsim.outage.runs", Campaign.size(48, 300, 2_000));
+    private static final int RUNS = 16;
     private static final long FAULT = UserSystem.FAULT_AT * 1_000 * MS;
     private static final long END = 75_000 * MS;
     /** Two measurements of one outage differ by the latency margin and the gaps between requests. */
@@ -67,10 +65,10 @@ class OutagePropertiesTest {
     private int controlled;
 
     @Test
+    @Searched(SearchArea.VERDICTS)
     void holdOnGeneratedScenarios() throws InvalidScenario {
         List<String> failures = new ArrayList<>();
-        for (int seed = FROM; seed < FROM + RUNS; seed++) {
-            Campaign.running("seed " + seed);
+        for (int seed : Campaign.seeds(RUNS)) {
             UserSystem system = new UserSystem(seed, ONE_SERIES);
             SplittableRandom random = new SplittableRandom(-seed);
             boolean strict = random.nextInt(4) > 0;
@@ -87,6 +85,7 @@ class OutagePropertiesTest {
                             ? "  - {id: second, at: " + random.nextInt(20, 40) + "s, for: 15s, load: {factor: x1}}\n"
                             : system.faults()
                                     .another("second", (int) (FAULT / MS) + random.nextInt(200, 30_000), KINDS));
+            Campaign.input("last-run.yaml", text);
             ObservedRun one = new ObservedRun(first, "duration=75s", "warmup=1s");
             ObservedRun both = new ObservedRun(text, "duration=75s", "warmup=1s");
             try {
@@ -99,13 +98,15 @@ class OutagePropertiesTest {
                     noPassHidesALongOutage(both);
                 }
             } catch (AssertionError e) {
-                failures.add("seed " + seed + ": " + e.getMessage() + "\n" + text);
+                failures.add("seed " + seed + ": " + e.getMessage() + "\n" + Campaign.input(seed + ".yaml", text));
             }
         }
         assertThat(failures).isEmpty();
-        assertThat(outages).as("outages").isGreaterThan(RUNS / 3);
-        assertThat(partial).as("partial outages").isGreaterThan(RUNS / 100);
-        assertThat(controlled).as("faults measured in a control run").isGreaterThan(RUNS / 10);
+        if (!Campaign.isSearch()) {
+            assertThat(outages).as("outages").isGreaterThan(RUNS / 3);
+            assertThat(partial).as("partial outages").isPositive();
+            assertThat(controlled).as("faults measured in a control run").isGreaterThan(RUNS / 10);
+        }
     }
 
     private void anotherFaultDoesNotWorsenTheFirst(RunResult one, RunResult both) {

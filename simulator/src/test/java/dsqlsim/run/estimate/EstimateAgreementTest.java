@@ -16,24 +16,23 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
+import dsqlsim.testing.Rate;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Compares the estimates of generated systems with their exact runs. The properties {@code dsqlsim.estimates} and {@code
- * dsqlsim.estimates.from} select the systems. {@code dsqlsim.estimates.cache} names a folder that keeps
- * the systems and their exact results. {@code dsqlsim.estimates.divisors} lists the divisors of the default budget.
+ * Compares the estimates of generated systems with their exact runs. The property {@code dsqlsim.estimates.cache} names a folder that
+ * keeps the systems and their exact results.
  */
 class EstimateAgreementTest {
     private static final List<String> TRAITS =
@@ -57,114 +56,73 @@ class EstimateAgreementTest {
     /** With the budget divided by this, at least half of the systems are sampled or scaled. */
     private static final int TIGHT = 10;
 
+    @Test
+    @Tag("manual")
+    @Searched(SearchArea.ANSWERS)
+    void noEstimateOfAnOrdinarySystemContradictsItsExactRun() throws Exception {
+        compareWithExactRun("ordinary", system(1, Campaign.firstSeed()));
+    }
+
+    @Test
+    @Tag("manual")
+    @Searched(SearchArea.ANSWERS)
+    void noEstimateOfAHiddenEffectContradictsItsExactRun() throws Exception {
+        compareWithExactRun("hidden-effect", hidingSystem(1, Campaign.firstSeed()));
+    }
+
     /** The two kinds of system are counted apart, so that neither uses the other's share of cautious or inaccurate answers. */
-    @ParameterizedTest(name = "ordinary systems: {0}")
-    @ValueSource(booleans = {true, false})
-    @FullOnly
-    void noEstimateContradictsItsExactRun(boolean ordinary) throws Exception {
-        int count = Integer.getInteger("dsqlsim.estimates", Campaign.size(0, 40, 200));
-        int from = Integer.getInteger("dsqlsim.estimates.from", 0);
-        long seed = 1L + Campaign.firstSeed();
-        List<String> contradictions = new ArrayList<>();
-        int moderate = 0;
-        int unknown = 0;
-        int accurate = 0;
-        int tight = 0;
-        int reduced = 0;
-        int tightUnknown = 0;
-        List<Integer> divisors = Stream.of(System.getProperty("dsqlsim.estimates.divisors", "1," + TIGHT)
-                        .split(","))
-                .map(Integer::valueOf)
-                .toList();
-        int probes = 0;
-        int wrongProbes = 0;
-        for (int number = from; number < from + count; number++) {
-            String text = ordinary ? system(seed, number) : hidingSystem(seed, number);
-            Campaign.running(text);
-            Scenario scenario = ScenarioReader.read("system.yaml", text, List.of());
-            RunResult exact = exact(text);
+    private static void compareWithExactRun(String kind, String text) throws Exception {
+        Scenario scenario = ScenarioReader.read("system.yaml", Campaign.input("scenario.yaml", text), List.of());
+        long budget = (long) scenario.settings().number(BUDGET);
+        RunResult exact = exact(text);
+
+        RunResult estimate = consistentEstimate(text, exact, budget);
+        if (LoadEstimate.rate(scenario) <= 5_000) {
             int stated = exact.expectations().size();
-            for (int divisor : divisors) {
-                long budget = (long) scenario.settings().number(BUDGET) / divisor;
-                RunResult estimate =
-                        run(text, probes(exact), List.of(Scenario.ESTIMATE + "=on", BUDGET + "=" + budget));
-                assertThat(estimate.workloads().get(0).pool().size())
-                        .isEqualTo(exact.workloads().get(0).pool().size());
-                if (HotRows.of(exact).isEmpty() && !HotRows.of(estimate).isEmpty()) {
-                    contradictions.add("spurious hot rows with " + budget + " events: " + text);
-                }
-                boolean withheld = false;
-                for (int i = 0; i <= stated; i++) {
-                    Verdict found = verdicts(estimate, stated).get(i);
-                    if (found != verdicts(exact, stated).get(i)) {
-                        withheld = true;
-                        if (found != Verdict.UNKNOWN) {
-                            contradictions.add(budget + " events: " + text);
-                        }
-                    }
-                }
-                if (divisor == TIGHT) {
-                    RunEstimate mark = estimate.run().estimate();
-                    tight++;
-                    reduced += mark.scale() > 1 || !mark.shortened().isEmpty() ? 1 : 0;
-                    tightUnknown += withheld ? 1 : 0;
-                }
-                if (divisor == 1 && LoadEstimate.rate(scenario) <= 5_000) {
-                    moderate++;
-                    unknown += withheld ? 1 : 0;
-                }
-                if (divisor == 1 && Math.abs(rto(estimate) - rto(exact)) <= Math.max(1.5, 0.25 * rto(exact))) {
-                    accurate++;
-                }
-                List<String> wrong = wrongProbes(text, exact, estimate);
-                probes += estimate.expectations().size() - stated;
-                wrongProbes += wrong.size();
-                System.out.println("budget/" + divisor + " " + row(exact, estimate) + (wrong.isEmpty() ? "" : wrong));
-            }
+            boolean withheld = !verdicts(estimate, stated).equals(verdicts(exact, stated));
+            Rate.atMost(0.1, kind + " estimates that withhold a verdict", withheld ? 1 : 0, 1);
         }
-        System.out.printf(
-                Locale.ROOT,
-                "UNKNOWN: %d of %d; RTO within 25 %% or 1.5 s: %d of %d; wrong verdicts at the exact value: %d of %d%n",
-                unknown,
-                moderate,
-                accurate,
-                count,
-                wrongProbes,
-                probes);
-        System.out.printf(
-                Locale.ROOT,
-                "budget/%d: %d of %d sampled or scaled, %d UNKNOWN%n",
-                TIGHT,
-                reduced,
-                tight,
-                tightUnknown);
-        assertThat(contradictions).isEmpty();
-        assertThat(2 * reduced).isGreaterThanOrEqualTo(tight);
-        assertThat(unknown).isLessThanOrEqualTo(moderate / 10);
-        assertThat(accurate).isGreaterThanOrEqualTo(divisors.contains(1) ? count * 9 / 10 : 0);
+        boolean accurate = Math.abs(rto(estimate) - rto(exact)) <= Math.max(1.5, 0.25 * rto(exact));
+        Rate.atLeast(0.9, kind + " estimates with an RTO within 25 % or 1.5 s", accurate ? 1 : 0, 1);
+
+        RunEstimate tight =
+                consistentEstimate(text, exact, budget / TIGHT).run().estimate();
+        boolean reduced = tight.scale() > 1 || !tight.shortened().isEmpty();
+        Rate.atLeast(0.5, kind + " estimates that a tight budget samples or scales", reduced ? 1 : 0, 1);
+    }
+
+    /** Returns the estimate with a budget, and fails if it contradicts the exact run. */
+    private static RunResult consistentEstimate(String text, RunResult exact, long budget) throws InvalidScenario {
+        RunResult estimate = run(text, probes(exact), List.of(Scenario.ESTIMATE + "=on", BUDGET + "=" + budget));
+        String context = budget + " events: " + row(exact, estimate);
+        System.out.println(context);
+        assertThat(estimate.workloads().get(0).pool().size())
+                .isEqualTo(exact.workloads().get(0).pool().size());
+        assertThat(HotRows.of(exact).isEmpty() && !HotRows.of(estimate).isEmpty())
+                .as("spurious hot rows with %s", context)
+                .isFalse();
+        int stated = exact.expectations().size();
+        assertThat(verdicts(estimate, stated))
+                .as(context)
+                .zipSatisfy(verdicts(exact, stated), (found, right) -> assertThat(found)
+                        .isIn(right, Verdict.UNKNOWN));
         // A wrong verdict on one of these limits shows that the margin of a metric is too small.
-        assertThat(wrongProbes).isZero();
+        assertThat(wrongProbes(text, exact, estimate)).as(context).isEmpty();
+        return estimate;
     }
 
     /** A smaller pool looks up its address at other times, so its cached answer has another age when the endpoint moves. */
     @Test
-    @FullOnly
+    @Tag("manual")
+    @Searched(SearchArea.ANSWERS)
     void noVerdictDependsOnTheAgeOfADnsCache() throws Exception {
-        long seed = 1L + Campaign.firstSeed();
-        List<String> failures = new ArrayList<>();
-        for (int number = 0; number < Campaign.size(0, 24, 400); number++) {
-            String text = cachingSystem(new SplittableRandom(seed * 1_000_003 + number));
-            Campaign.running(text);
-            RunResult exact = exact(text);
-            RunResult estimate = run(text, probes(exact), List.of(Scenario.ESTIMATE + "=on", BUDGET + "=1000000"));
-            assertThat(estimate.run().estimate().scale()).isGreaterThan(1);
-            System.out.println(row(exact, estimate));
-            List<String> wrong = wrongProbes(text, exact, estimate);
-            if (!wrong.stream().allMatch(each -> isLossOfOtherSeeds(text, each))) {
-                failures.add(text + wrong);
-            }
-        }
-        assertThat(failures).isEmpty();
+        String text = Campaign.input("scenario.yaml", cachingSystem(new SplittableRandom(Campaign.firstSeed())));
+        RunResult exact = exact(text);
+        RunResult estimate = run(text, probes(exact), List.of(Scenario.ESTIMATE + "=on", BUDGET + "=1000000"));
+        assertThat(estimate.run().estimate().scale()).isGreaterThan(1);
+        assertThat(wrongProbes(text, exact, estimate))
+                .as(row(exact, estimate))
+                .allMatch(each -> isLossOfOtherSeeds(text, each));
     }
 
     /** Returns true if an estimate missed a limit on lost commits that only a lucky exact run meets. */

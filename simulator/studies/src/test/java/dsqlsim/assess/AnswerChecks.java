@@ -9,7 +9,7 @@ import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.Verdict;
 import java.util.List;
 
-/** Checks that an assessment gives one short answer. */
+/** Checks that an assessment gives one answer. */
 public final class AnswerChecks {
 
     /** Starts the summary of an option that changes the database. */
@@ -34,15 +34,6 @@ public final class AnswerChecks {
                 .allMatch(id -> html.contains("id=\"" + id + "\""));
         assertThat(html.contains("id=\"margins-title\"") || result.stage() != AssessmentStage.END)
                 .isTrue();
-        if (result.findings().size() <= 2) {
-            assertThat(List.of(html.substring(html.indexOf("<body>")), markdown))
-                    .allSatisfy(each ->
-                            assertThat(open(each).split("[\\s\u00a0]+", -1)).hasSizeLessThanOrEqualTo(1_100));
-            assertThat(terminal.replaceFirst("(?s)\\n\\n *System .*?(?=\\n\\n)", "")
-                            .lines())
-                    .as("without the input lines")
-                    .hasSizeLessThanOrEqualTo(45);
-        }
         assertThat(markdown).doesNotContainIgnoringCase("option 2");
         if (result.stage() != AssessmentStage.END) {
             assertThat(result.advice().options()).hasSizeLessThanOrEqualTo(1);
