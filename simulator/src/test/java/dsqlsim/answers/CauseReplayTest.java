@@ -63,6 +63,7 @@ class CauseReplayTest {
             retry: none                   | connections.dead-after
             client: [dsql-jdbc, hikaricp] | connections.validation-timeout
             """)
+    @Tag("long")
     void clientsOfALostZoneWaitForTheirOwnTimer(String client, String timer) throws InvalidScenario {
         CauseOracle oracle = CauseOracle.of("""
                 dsqlsim: 1
@@ -90,6 +91,7 @@ class CauseReplayTest {
             clients: {count: 9, think: 400ms}              | partition: {between: [us-east-1c, us-east-1a]}          | suspect
             arrivals: 30/s                                 | for: 9s, partition: {between: [us-east-1c, us-east-1a]} | suspect
             """)
+    @Tag("long")
     void theWaitThatEndedAnOutageIsItsCause(String load, String fault, String phase) throws InvalidScenario {
         CauseOracle oracle = CauseOracle.of("""
                 dsqlsim: 1
@@ -252,6 +254,7 @@ class CauseReplayTest {
             repair-ties-with-a-drain    | repeat=1                              | With                          | does not recover by itself
             switch-without-a-database   | seed=1                                | fault to end, 380 s of 380 s  | traffic switch
             """)
+    @Tag("long")
     void runPrintsOnlyATestedCause(String name, String override, String right, String wrong) throws IOException {
         String cause = causeIn(CommandAnswer.of(corrected(name), "run", "--no-checks", "--set=" + override)
                 .text());
@@ -289,6 +292,7 @@ class CauseReplayTest {
 
     @ParameterizedTest
     @CsvSource({"5/s, false", "3000/s, true"})
+    @Tag("long")
     void anEstimateIsReplayedAtItsScale(String rate, boolean scaled) throws InvalidScenario {
         List<String> overrides = new ArrayList<>(
                 List.of("measure.estimate=on", "measure.estimate-budget=1000000", "workload.app.arrivals=" + rate));

@@ -56,6 +56,7 @@ class ClientTimersTest {
         "self-managed, 2",
         "active-active-lww, 2"
     })
+    @Tag("long")
     void deadAfterCountsFromTheRequest(String architecture, double seconds) throws InvalidScenario {
         for (String fault : new String[] {PARTITION, POWER_LOSS}) {
             LoggedRequest request = oneRequest(architecture, "dead-after: " + (int) seconds + "s", 25, 60, fault);
@@ -68,6 +69,7 @@ class ClientTimersTest {
     /** The request comes half a second after the start of the partition. */
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 2", "4, 4", "6, 7", "8, 11", "12, 19", "20, 35", "40, 67"})
+    @Tag("long")
     void aConnectionRequestSucceedsWithItsNextRetry(int faultSeconds, double retrySeconds) throws InvalidScenario {
         for (String architecture : new String[] {"dsql-single-region", "aurora-multi-az"}) {
             LoggedRequest request =

@@ -34,12 +34,14 @@ class CommandsAgreeTest implements AnswerProperty {
     private static final int SEEDS = 4;
 
     @Test
+    @Tag("long")
     @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
         checkAll(UserSystem.sequence(2));
     }
 
     @Test
+    @Tag("long")
     @Searched(SearchArea.ANSWERS)
     void holdsWithAnOperatorAndAfterAPort() throws Exception {
         AnswerProperty property = CommandsAgreeTest::checkStudies;

@@ -53,6 +53,7 @@ class ComparedHeadlineTest {
     }
 
     @Test
+    @Tag("long")
     void aRecommendationNamesTheRequestsThatAnotherArchitectureServes() throws IOException {
         String surge = """
                 dsqlsim: 1

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A comparison gives a degradation the RTO of {@code run}, and its headline names the failed requests. */
-@Tag("slow")
+@Tag("long")
 class ComparedRtoTest {
     private static final String SURGE = """
             dsqlsim: 1

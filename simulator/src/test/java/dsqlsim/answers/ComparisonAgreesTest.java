@@ -48,6 +48,7 @@ class ComparisonAgreesTest {
     private Path folder;
 
     @Test
+    @Tag("long")
     void aComparisonAgreesWithTheRunsThatItsVerdictsAdd() throws Exception {
         Comparison comparison =
                 check(REGION_LOSS, "compare", "--architectures=active-active-lww,self-managed,aurora-multi-az");
@@ -58,6 +59,7 @@ class ComparisonAgreesTest {
     }
 
     @Test
+    @Tag("long")
     void aDecisionAgreesWithTheRunsThatItsVerdictsAdd() throws Exception {
         check(REGION_LOSS, "decide", "--architectures=active-active-lww,aurora-multi-az", "--repeat=1", "--rto=1s");
     }

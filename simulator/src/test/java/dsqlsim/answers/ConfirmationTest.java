@@ -110,6 +110,7 @@ class ConfirmationTest {
     }
 
     @Test
+    @Tag("long")
     void threadsAndStorageDoNotChangeTheConfirmation() throws Exception {
         Path file = Files.writeString(folder.resolve("a.yaml"), FAILOVER + "expect: [gave-up < 2000]\nrepeat: 2\n");
         List<Confirmation> found = new ArrayList<>();
@@ -198,6 +199,7 @@ class ConfirmationTest {
     /** The first run meets both limits, and all requests together meet only the second. */
     @ParameterizedTest
     @CsvSource({"99.9%, MISSED", "98%, MET"})
+    @Tag("long")
     void aSteadyShareIsPooled(String limit, Verdict verdict) {
         ConfirmedLimit found = result(STEADY + "expect: [availability >= " + limit + "]\n")
                 .confirmation()
@@ -239,6 +241,7 @@ class ConfirmationTest {
     }
 
     @Test
+    @Tag("long")
     void aRepeatedRunSaysIfTheShareTestWouldPass() throws Exception {
         RunResult all = result(FAILOVER + "repeat: 60\n");
         List<Double> failed = all.metricsByReplication().stream()

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CorrectedInputsTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 5, 60})
+    @Tag("long")
     void aHarmlessFaultPassesWhileAQueueFills(int atSeconds) throws IOException {
         assertThat(answer("baseline-of-one-second", "run", "--no-checks", "--set", "faults.0.at=" + atSeconds + "s"))
                 .startsWith("PASS")
@@ -86,6 +87,7 @@ class CorrectedInputsTest {
                 "faults=[{at: 8s, for: 5s, %1$s}, {at: 13s, for: 5s, %1$s}]",
                 "faults=[{at: 8s, for: 5s, every: 5s, count: 2, %s}]"
             })
+    @Tag("long")
     void aDividedPacketLossHasTheOutageOfTheWhole(String faults) throws IOException {
         String loss = "impair: {between: [us-east-1, us-east-1], loss: 9%}";
         String outage = "failed or stalled for 7.65 s";
@@ -145,6 +147,7 @@ class CorrectedInputsTest {
     }
 
     @Test
+    @Tag("long")
     void aMissIsFollowedToALaterOutage() throws Exception {
         new ObjectiveOnlyJudgesRowTest().checkStored("corrected/later-outage-of-a-miss");
     }
@@ -166,6 +169,7 @@ class CorrectedInputsTest {
     }
 
     @Test
+    @Tag("long")
     void aRangeStartsAtTheStatedElectionTime() throws Exception {
         new RangeEndsTest().checkStored("corrected/range-below-an-election");
     }
@@ -176,6 +180,7 @@ class CorrectedInputsTest {
 
     @ParameterizedTest
     @MethodSource("timeouts")
+    @Tag("long")
     void clientsLeaveTheirLostRegionAfterTheirOwnTimeout(int number) throws Exception {
         CauseOracle oracle =
                 CauseOracle.of(text("own-region-and-a-timeout-" + number)).orElseThrow();
@@ -191,6 +196,7 @@ class CorrectedInputsTest {
                 "repair-of-a-lost-zone",
                 "repair-of-a-dead-connection"
             })
+    @Tag("long")
     void aRepairIsTheCauseOnlyIfItEndsTheOutage(String name) throws Exception {
         CauseOracle oracle = CauseOracle.of(text(name)).orElseThrow();
         assertThat(oracle.inferred().phase().equals("fault")).isEqualTo(!name.contains("isolated"));
@@ -222,6 +228,7 @@ class CorrectedInputsTest {
             update-before-a-java-lookup    | dns   | aurora.dns-update
             crash-during-a-restart         | fault |
             """)
+    @Tag("long")
     void furtherReplaysFindTheCause(String name, String phase, String setting) throws Exception {
         CauseOracle oracle = CauseOracle.of(text(name)).orElseThrow();
         DecidingWait cause = oracle.tested();
@@ -277,6 +284,7 @@ class CorrectedInputsTest {
     }
 
     @Test
+    @Tag("long")
     void aBriefTimerIsNotTheCauseOfALongPhase() throws IOException {
         assertThat(answer("election-after-a-drain", "run", "--no-checks"))
                 .contains("Longest phase: detection of a degraded part")
@@ -295,6 +303,7 @@ class CorrectedInputsTest {
     }
 
     @Test
+    @Tag("long")
     void theTotalDowntimeIncludesABriefOpenOutage() throws IOException {
         assertThat(answer("short-open-second-outage", "diff", "--without", "region-outage-2"))
                 .containsPattern("[Tt]otal downtime at least 2\\d");
@@ -302,17 +311,20 @@ class CorrectedInputsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"bursts-at-a-full-pool", "connections-of-bursts"})
+    @Tag("long")
     void theConnectionsNeededAreWithinOneBurst(String name) throws Exception {
         new RecordedFacts(new LoggedRun(text(name)), new TreeMap<>()).check();
     }
 
     @Test
+    @Tag("long")
     void theConnectionsNeededAreWithinOneBurstAfterAnEviction() throws Exception {
         new RecordedFactsTest().checkStored("corrected/bursts-after-an-eviction");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {12, 150})
+    @Tag("long")
     void aSlowTypeThatFirstOccursDuringAHarmlessFaultIsNotLate(int weightOfOthers) throws IOException {
         assertThat(answer(
                         "rare-slow-type", "run", "--set", "workload.app.transactions.lookup.weight=" + weightOfOthers))
@@ -364,6 +376,7 @@ class CorrectedInputsTest {
     }
 
     @Test
+    @Tag("long")
     void aSampleDoesNotBlameASlowStandbyForASurge() throws IOException {
         assertThat(answer("surge-after-slowness", "run", "--estimate"))
                 .startsWith("UNKNOWN")
@@ -372,6 +385,7 @@ class CorrectedInputsTest {
 
     /** The region's outage ends 0.65 s after the zone fails, as it does without that fault. */
     @Test
+    @Tag("long")
     void aHarmlessFaultIsNotChargedWithTheLastMomentsOfAnOutage() throws IOException {
         assertThat(answer("zone-in-a-lost-region", "run", "--no-checks"))
                 .contains("(us-east-2a) from 6 s to 14 s; RTO 0 s");

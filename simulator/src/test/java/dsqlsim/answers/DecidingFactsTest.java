@@ -164,9 +164,9 @@ class DecidingFactsTest {
                         .toList());
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @FieldSource("ASKED")
+    @Tag("long")
     void oneValuePassesAnotherFailsAndTheDoubtIsGone(Asked asked) {
         RunResult open = run(asked.system, "seed=1");
         RunDoubt doubt = open.doubts().stream()

@@ -22,6 +22,7 @@ class DegradedZoneTest {
 
     @ParameterizedTest
     @ValueSource(strings = {OPEN, CLOSED})
+    @Tag("long")
     void aCutLinkIsAnOutageUntilTheDrain(String load) throws InvalidScenario {
         for (int shards = 1; shards <= 3; shards++) {
             assertThat(rto(run(load, CUT, "topology.shards=" + shards, "workload.app.transactions.writes=2")))
@@ -30,6 +31,7 @@ class DegradedZoneTest {
     }
 
     @Test
+    @Tag("long")
     void aZoneStaysDegradedWhileItsRequestsHangAfterTheRepair() throws InvalidScenario {
         String cut = CUT.replace("5s", "5s, for: 7s");
         String load = OPEN + ", connections: {pool: 30}";
@@ -44,6 +46,7 @@ class DegradedZoneTest {
             dsql-multi-region | routing: {home: us-east-1} |
             dsql-multi-region | routing: {failover: [us-east-1]} | {at: 2s, region-outage: us-east-2},
             """)
+    @Tag("long")
     void clientsOfAnotherRegionMeetACutLink(String architecture, String routing, String earlier)
             throws InvalidScenario {
         LoggedRun run = run(
@@ -84,6 +87,7 @@ class DegradedZoneTest {
     }
 
     @Test
+    @Tag("long")
     void aCutLinkIsNotJoinedToAnEarlierOutageAcrossFullService() throws InvalidScenario {
         LoggedRun run = run(
                 "arrivals: 24/s, timeout: 3s",
@@ -106,6 +110,7 @@ class DegradedZoneTest {
 
     @ParameterizedTest
     @ValueSource(ints = {8, 11, 14, 17})
+    @Tag("long")
     void aHarmlessFaultDividesNoPartialOutage(int atSeconds) throws InvalidScenario {
         String load = "arrivals: 30/s, connections: {max-age: 0s}, retry: {attempts: 1}";
         String thin = "{at: 5s, for: 16s, connection-failure: {target: us-east-1, share: 8%}}";
@@ -137,6 +142,7 @@ class DegradedZoneTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"reads: 1, work: 2s", "reads: 2000, statements: 2000"})
+    @Tag("long")
     void shortRequestsDoNotWaitBehindTheLongOnesOfTheirZone(String steps) throws InvalidScenario {
         LoggedRun run = run(
                 OPEN + ", connections: {pool: 4}",

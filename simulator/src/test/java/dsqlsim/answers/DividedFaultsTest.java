@@ -56,6 +56,7 @@ class DividedFaultsTest {
         "self-managed, b, a, c",
         "active-active-lww, a, b, c"
     })
+    @Tag("long")
     void twoCutLinksAreOnePartition(String architecture, char zone, char one, char other) throws InvalidScenario {
         String cut = "  - {at: 10s, for: 18s, partition: {between: [[us-east-1" + zone + "], [us-east-1%s]]}}\n";
         String system = SYSTEM.replace("dsql-single-region", architecture)
@@ -96,6 +97,7 @@ class DividedFaultsTest {
         "self-managed, hikaricp, zone-outage: us-east-1a",
         "aurora-multi-az, hikaricp, region-outage: us-east-1"
     })
+    @Tag("long")
     void aRepairedHostEndsAWaitAtTheNextRetransmission(String architecture, String client, String outage)
             throws InvalidScenario {
         String system = """

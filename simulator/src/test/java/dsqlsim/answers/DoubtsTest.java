@@ -16,6 +16,7 @@ import dsqlsim.report.RunDoubt;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
+import dsqlsim.testing.FullCheck;
 import dsqlsim.testing.OneSeed;
 import dsqlsim.vocabulary.WarningKind;
 import java.io.IOException;
@@ -59,6 +60,7 @@ class DoubtsTest {
             serializable-reader | IMPOSSIBLE_SYSTEM   | workload.app.routing.reads=writer      | MET
             proxy-forwarding    | IMPOSSIBLE_SYSTEM   | aurora.driver=wrapper                  | MET
             """)
+    @Tag("sampled")
     void aDoubtWithholdsThePassUntilItsStepDecides(String name, WarningKind kind, String step, Verdict decided)
             throws IOException {
         RunOutcome outcome = Dsqlsim.yaml(text(name)).run();
@@ -70,11 +72,14 @@ class DoubtsTest {
         assertThat(first.kind()).isEqualTo(kind.id());
         assertThat(Gist.of(result)).containsOnlyOnce("This is no PASS").contains(first.text());
         assertThatThrownBy(outcome::meetsExpectations).hasMessageContainingAll("UNKNOWN", first.text());
-        assertThat(verdict(text(name), step)).isEqualTo(decided);
+        if (FullCheck.isRunning()) { // Some steps need long runs, or many.
+            assertThat(verdict(text(name), step)).isEqualTo(decided);
+        }
     }
 
     /** The outage lasts 11 s with the default snapshot, and 70 s with the oldest plausible one. */
     @Test
+    @Tag("long")
     void theVerdictOnARebuildIsNoBetterInAYoungCluster() throws IOException {
         String text = text("young-snapshot");
 
@@ -129,6 +134,7 @@ class DoubtsTest {
         "limits.bytes, 10MiB, 11MiB",
         "limits.transaction-age, 5m, 301s"
     })
+    @Tag("long")
     void dsqlAboveAFixedQuotaGetsNoPass(String setting, String quota, String above) {
         String dsql = SERIALIZABLE_DSQL.replace("isolation: serializable\n", "");
 
@@ -143,6 +149,7 @@ class DoubtsTest {
     }
 
     @Test
+    @Tag("long")
     void furtherSeedsDecideADoubtAboutChance(@TempDir Path folder) throws IOException {
         String text = text("lucky").replace("repeat: 1\n", "");
         CommandAnswer sweep = CommandAnswer.of(text, "sweep", "--vary=workload.app.timeout=2s");
@@ -225,6 +232,7 @@ class DoubtsTest {
     }
 
     @Test
+    @Tag("long")
     void aComparisonLeavesOutAnArchitectureThatCannotExist() throws IOException {
         CommandAnswer answer = CommandAnswer.of(text("serializable"), "compare", "--repeat=1");
 
@@ -242,6 +250,7 @@ class DoubtsTest {
                 "sweep --vary=workload.app.timeout=3s",
                 "risk --architectures=dsql-single-region --runs=2"
             })
+    @Tag("long")
     void noStudyPassesASystemThatCannotExist(String command, @TempDir Path out) throws IOException {
         List<String> words = List.of(command.replace("FOLDER", out.toString()).split(" ", -1));
         CommandAnswer answer = CommandAnswer.of(

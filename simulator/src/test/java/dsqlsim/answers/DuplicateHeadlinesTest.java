@@ -67,6 +67,14 @@ class DuplicateHeadlinesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             run     | --seed 1
+            """)
+    void theHeadlineNamesDuplicates(String command, String options) throws IOException {
+        assertThat(headline(SYSTEM.formatted("retry"), command, options)).contains(SENTENCE, "duplicate");
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource(delimiter = '|', textBlock = """
             run     | --repeat 2
             sweep   | --vary workload.app.arrivals=2/s,3/s
             diff    | --without standby
@@ -74,8 +82,8 @@ class DuplicateHeadlinesTest {
             risk    | --architectures self-managed --runs 4
             assess  | --only zone --until matrix
             """)
-    void theHeadlineNamesDuplicates(String command, String options) throws IOException {
-        assertThat(headline(SYSTEM.formatted("retry"), command, options)).contains(SENTENCE, "duplicate");
+    void theHeadlineOfAStudyNamesDuplicates(String command, String options) throws IOException {
+        theHeadlineNamesDuplicates(command, options);
     }
 
     @ParameterizedTest
@@ -83,6 +91,7 @@ class DuplicateHeadlinesTest {
             decide  | --architectures dsql-multi-region --regions eu-west-1,eu-west-2 --rto 10m --set measure.pass-share=75%
             explore | --objectives --runs 3 --kinds region --out FOLDER
             """)
+    @Tag("long")
     void theHeadlineNamesDuplicatesOfALostRegion(String command, String options, @TempDir Path folder)
             throws IOException {
         assertThat(headline(TWO_REGIONS, command, options.replace("FOLDER", folder.toString())))
@@ -96,6 +105,7 @@ class DuplicateHeadlinesTest {
             compare | --architectures self-managed
             assess  | --only zone --until matrix
             """)
+    @Tag("long")
     void aClientThatStopsHasNone(String command, String options) throws IOException {
         assertThat(headline(SYSTEM.formatted("stop"), command, options)).doesNotContain("duplicate");
     }
@@ -108,6 +118,7 @@ class DuplicateHeadlinesTest {
     }
 
     @Test
+    @Tag("long")
     void aFailedAssertionNamesDuplicates() {
         Dsqlsim system = Dsqlsim.yaml(SYSTEM.formatted("retry")).set("objectives.zone.rto", "1s");
         AssessmentOutcome assessed = system.assess(AssessmentStage.MATRIX, List.of("zone"));

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class EntrancesAgreeTest implements AnswerProperty {
     @Test
+    @Tag("long")
     @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
         checkAll(UserSystem.sequence(6));

@@ -55,6 +55,7 @@ class FoundSystemsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stall-before-the-end", "pause-since-a-fault"})
+    @Tag("long")
     void aBriefStallHasItsFigure(String name) throws Exception {
         new MetricOraclesTest().checkStored(name);
     }
@@ -325,6 +326,7 @@ class FoundSystemsTest {
     }
 
     @Test
+    @Tag("long")
     void aFaultFallsBetweenTwoBursts() throws Exception {
         new CommandsAgreeTest().checkStored("between-bursts");
     }
@@ -336,6 +338,7 @@ class FoundSystemsTest {
     }
 
     @Test
+    @Tag("long")
     void anOverloadBecomesAnOutageAfterTwoFaults() throws Exception {
         new HarmlessFaultTest().checkStored("overload-after-two-faults");
     }
@@ -378,6 +381,7 @@ class FoundSystemsTest {
     }
 
     @Test
+    @Tag("long")
     void aSlowWriterFillsThePool() throws Exception {
         new ObjectiveOnlyJudgesRowTest().checkStored("slow-writer");
 
@@ -420,6 +424,7 @@ class FoundSystemsTest {
     }
 
     @Test
+    @Tag("long")
     void aPoolQueuesDuringAFaultWithoutEffect() throws Exception {
         new HarmlessFaultTest().checkStored("queue-without-effect");
     }
@@ -430,6 +435,7 @@ class FoundSystemsTest {
     }
 
     @Test
+    @Tag("long")
     void aPoolShrinksWhileConnectionsAreRefused() throws Exception {
         new ObjectiveOnlyJudgesRowTest().checkStored("shrinking-pool");
     }
@@ -542,6 +548,7 @@ class FoundSystemsTest {
     }
 
     @Test
+    @Tag("long")
     void aClosedLoopHasOneFigureForTheConnectionsNeeded() throws Exception {
         String scenario = Files.readString(StoredSystem.FOLDER.resolve("corrected/baseline-of-one-second.yaml"));
         assertThat(CommandAnswer.of(
@@ -559,6 +566,7 @@ class FoundSystemsTest {
     }
 
     @Test
+    @Tag("long")
     void anAssessmentNamesTheDistributionOfARandomTimer() throws Exception {
         String scenario = """
                 dsqlsim: 1

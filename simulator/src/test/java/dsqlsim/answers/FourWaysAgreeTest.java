@@ -55,6 +55,7 @@ class FourWaysAgreeTest implements AnswerProperty {
             """;
 
     @Test
+    @Tag("long")
     void theRtoOfASurgeCountsFromItsEnd() {
         assertThat(agreedVerdict(SURGE, "surge")).isEqualTo(Verdict.MISSED);
         assertThat(agreedVerdict(SURGE.replace("rto: 10s", "rto: 55s"), "surge"))
@@ -68,6 +69,7 @@ class FourWaysAgreeTest implements AnswerProperty {
 
     /** A single run of this system has a doubt about chance, because its few connections each cache a DNS answer. */
     @Test
+    @Tag("long")
     void aSavedPassHasNoDoubtAboutChance() {
         String text = """
                 dsqlsim: 1

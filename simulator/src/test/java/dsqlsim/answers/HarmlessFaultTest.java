@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A harmless fault changes no verdict, whether its own objective is lax or strict. */
-@Tag("slow")
+@Tag("long")
 class HarmlessFaultTest implements AnswerProperty {
     @Test
     @Searched(SearchArea.ANSWERS)

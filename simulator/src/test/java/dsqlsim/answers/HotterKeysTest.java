@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hotter keys never turn a FAIL by hung clients or rejected commits into a PASS. */
-@Tag("slow")
+@Tag("long")
 class HotterKeysTest implements AnswerProperty {
 
     static final String SYSTEM = """

@@ -24,6 +24,7 @@ class IdleStandbyTest implements AnswerProperty {
     private static final String CRASH = "crash: {role: adjudicator-standby}";
 
     @Test
+    @Tag("long")
     @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
         checkAll(UserSystem.sequence(3));
@@ -84,6 +85,7 @@ class IdleStandbyTest implements AnswerProperty {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 2, 20})
+    @Tag("long")
     void theWorkOfAClientMakesNoRequestLate(int at) throws InvalidScenario {
         RunResult result = run("arrivals: 20/s", at, "workload.app.transactions={writes: 1, work: exponential(1s)}");
         assertThat(PassStatus.of(result))
@@ -103,6 +105,7 @@ class IdleStandbyTest implements AnswerProperty {
     /** Conflicts fail about 3 % of the requests with 7 keys, and 0.3 % with 60. One run has about 120 requests. */
     @ParameterizedTest
     @CsvSource({"7, 2, UNKNOWN", "7, 3, UNKNOWN", "7, 7, UNKNOWN", "60, 1, PASS", "60, 153594574681787883, PASS"})
+    @Tag("long")
     void singleFailuresOfASparseLoadAreJudgedWithoutFaults(int keys, long seed, PassStatus status)
             throws InvalidScenario {
         RunResult result = new LoggedRun("""

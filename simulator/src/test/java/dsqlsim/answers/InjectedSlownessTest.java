@@ -98,6 +98,7 @@ class InjectedSlownessTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})
+    @Tag("long")
     void noSeedExcusesASlowLink(int seed) throws InvalidScenario {
         RunResult result = run(
                 ONE_REGION + "faults: [{at: 6s, impair: {between: [us-east-1a, us-east-1b], delay: 900ms}}]",
@@ -111,6 +112,7 @@ class InjectedSlownessTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"at: 30s, for: 25s", "at: 5s", "at: 10s", "at: 25s, for: 4s, every: 6s"})
+    @Tag("long")
     void aLongerPathKeepsItsExcuseBesideAHarmlessFault(String when) throws InvalidScenario {
         RunResult result = run(LONGER_PATH + LOST_REGION + "  - {" + when
                 + ", slow: {role: adjudicator-standby, region: us-west-2, factor: x3}}");
@@ -140,6 +142,7 @@ class InjectedSlownessTest {
 
     @ParameterizedTest
     @CsvSource({"x100, PASS", "x600, FAIL"})
+    @Tag("long")
     void aFaultIsJudgedAgainstTheLongerPathBeforeIt(String factor, PassStatus status) throws InvalidScenario {
         RunResult result = run(
                 LONGER_PATH + LOST_REGION
@@ -154,16 +157,24 @@ class InjectedSlownessTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            FAIL | at: 25s, for: 20s, slow: {role: query-processor, factor: x300}
+            """)
+    void aSurgeExcusesOnlyItsOwnSlowness(PassStatus status, String fault) throws InvalidScenario {
+        assertThat(PassStatus.of(run(SURGE + "  - {" + fault + "}"))).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource(delimiter = '|', textBlock = """
             PASS | at: 30s, slow: {role: adjudicator-standby, factor: x3}
             PASS | at: 5s, slow: {role: adjudicator-standby, factor: x3}
             PASS | at: 10s, slow: {role: adjudicator-standby, factor: x1.5}
             PASS | at: 10s, conflict: {share: 0.1%, code: OC000}
             FAIL | at: 5s, for: 40s, slow: {role: query-processor, factor: x300}
             FAIL | at: 5s, for: 40s, slow: {role: query-processor, factor: x1500}
-            FAIL | at: 25s, for: 20s, slow: {role: query-processor, factor: x300}
             """)
-    void aSurgeExcusesOnlyItsOwnSlowness(PassStatus status, String fault) throws InvalidScenario {
-        assertThat(PassStatus.of(run(SURGE + "  - {" + fault + "}"))).isEqualTo(status);
+    void aSurgeExcusesOnlyItsOwnSlownessBesideOtherFaults(PassStatus status, String fault) throws InvalidScenario {
+        aSurgeExcusesOnlyItsOwnSlowness(status, fault);
     }
 
     @ParameterizedTest
@@ -179,6 +190,7 @@ class InjectedSlownessTest {
     /** The clients keep their instance, which forwards each statement after the switchover. */
     @ParameterizedTest
     @CsvSource({"5s, x3, PASS", "21s, x3, PASS", "45s, x3, PASS", "45s, x5000, FAIL"})
+    @Tag("long")
     void forwardedWritesExcuseOnlyTheirOwnSlowness(String at, String factor, PassStatus status) throws InvalidScenario {
         RunResult result = run("""
                 dsqlsim: 1
@@ -198,6 +210,7 @@ class InjectedSlownessTest {
     /** In some seeds, no write precedes the fault. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+    @Tag("long")
     void aRareTransactionTypeIsExcusedOnlyIfItIsSlowWithoutFaults(int seed) throws InvalidScenario {
         String system = """
                 dsqlsim: 1

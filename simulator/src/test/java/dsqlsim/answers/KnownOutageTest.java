@@ -33,7 +33,7 @@ class KnownOutageTest implements AnswerProperty {
     private static final int FAINT_SHOWN = 12_000;
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
         for (long seed : Campaign.seeds(300)) {

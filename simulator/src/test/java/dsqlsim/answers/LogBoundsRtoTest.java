@@ -35,6 +35,7 @@ class LogBoundsRtoTest implements AnswerProperty {
     }
 
     @Test
+    @Tag("long")
     @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
         checkAll(UserSystem.sequence(24));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A longer run changes no settled figure. A figure is settled if the longer run serves every further request. The pass of a single fault never becomes a failure. */
-@Tag("slow")
+@Tag("long")
 class LongerRunTest implements AnswerProperty {
     /** The kinds of doubt that a longer run can end. */
     private static final List<WarningKind> ENDED_BY_TIME =

@@ -86,6 +86,7 @@ class LongestPhaseTest implements AnswerProperty {
     /** The fault ends during the health checks, or while clients still have the old answer. */
     @ParameterizedTest
     @ValueSource(ints = {20, 36})
+    @Tag("long")
     void aDnsFailoverDoesNotWaitForTheRepair(int faultSeconds) throws InvalidScenario {
         String text = PEERS.formatted(
                 70,
@@ -104,6 +105,7 @@ class LongestPhaseTest implements AnswerProperty {
     }
 
     @Test
+    @Tag("long")
     void anEvictedRegionDoesNotWaitForItsPeer() throws InvalidScenario {
         String text = PEERS.formatted(
                 20,

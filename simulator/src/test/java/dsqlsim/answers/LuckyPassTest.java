@@ -24,6 +24,7 @@ class LuckyPassTest {
             GLOBAL | region-outage: eu-west-1 | [{at: 21s, failover: {to: eu-west-2}}]
             RDS    | zone-outage: eu-west-1a  | []
             """)
+    @Tag("long")
     void theSpreadOfOneRunPredictsOtherSeeds(GridSystem system, String fault, String operations)
             throws InvalidScenario {
         int finished = 0;

@@ -45,6 +45,7 @@ class NamedWaitTest implements AnswerProperty {
             LWW    | application.scale-up      | region-outage: eu-west-1  | workload.app.application={standby: eu-west-2, capacity: 30%, scale-up: 5m}
             GLOBAL | monitoring.0.alarm.period | region-outage: eu-west-1  | monitoring=[{name: east, region: eu-west-2, watches: eu-west-1, action: {failover: {to: eu-west-2}}}]
             """)
+    @Tag("long")
     void holdsForOtherClientsAndOperators(GridCell.GridSystem system, String setting, String fault, String override)
             throws InvalidScenario {
         GridCell cell = new GridCell(system, fault);

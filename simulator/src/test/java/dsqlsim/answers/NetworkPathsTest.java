@@ -52,6 +52,7 @@ class NetworkPathsTest {
                 "dsql-single-region | impair: {isolate: [us-east-1c], loss: 50%}",
                 "aurora-multi-az | partition: {between: [us-east-1a, us-east-1c]}"
             })
+    @Tag("long")
     void onlyAZonalShiftRemovesADegradedZone(String architecture, String fault) throws InvalidScenario {
         LoggedRun kept = run(architecture, fault, HOSTED);
 
@@ -129,6 +130,7 @@ class NetworkPathsTest {
     }
 
     @Test
+    @Tag("long")
     void aPoolOfOneMovesToAnotherZoneAndBack() throws InvalidScenario {
         LoggedRun run = run(
                 "dsql-single-region",
@@ -153,6 +155,7 @@ class NetworkPathsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"aurora-multi-az", "dsql-single-region", "self-managed", "active-active-lww"})
+    @Tag("long")
     void newConnectionsWorkAsSoonAsTheNetworkDoes(String architecture) throws InvalidScenario {
         for (String fault : List.of("partition: {clients: only", "impair: {loss: 100%, clients: true")) {
             assertThat(rto(run(architecture, "for: 14s, " + fault + ", isolate: [us-east-1]}")))

@@ -89,6 +89,7 @@ class OneMeaningOfAFileTest {
     }
 
     @Test
+    @Tag("long")
     void decideKeepsTheRunbookAndRetriesInOtherRegions() throws IOException {
         Path saved = folder.resolve("saved.yaml");
         String text = GLOBAL.replace("client: hikaricp", "retry: {attempts: 2}") + RUNBOOK;
@@ -99,6 +100,7 @@ class OneMeaningOfAFileTest {
     }
 
     @Test
+    @Tag("long")
     void aRunbookRunsInEveryRow() throws IOException {
         assertThat(row(GLOBAL + RUNBOOK, "region")).isEqualTo(PassStatus.PASS);
         assertThat(row(GLOBAL + RUNBOOK, "dark")).isEqualTo(PassStatus.PASS);
@@ -117,6 +119,7 @@ class OneMeaningOfAFileTest {
                 "partition: {isolate: [eu-west-1]}",
                 "disruption: region, connection-failure: {target: eu-west-1, share: 100%, mode: drop}"
             })
+    @Tag("long")
     void theOperatorAnswersAFaultOfTheFileAsAStandardOne(String fault) throws IOException {
         String text = GLOBAL + "faults: [{id: cut, at: 20s, " + fault + "}]\n";
 
@@ -125,6 +128,7 @@ class OneMeaningOfAFileTest {
     }
 
     @Test
+    @Tag("long")
     void dsqlRetriesConflictsInEveryCommand() throws IOException {
         String text = GLOBAL.replace("    transactions:", "    keys: {space: 10}\n    transactions:")
                 + "faults: [{at: 20s, for: 1s, zone-outage: eu-west-2a}]\n";
@@ -143,6 +147,7 @@ class OneMeaningOfAFileTest {
     }
 
     @Test
+    @Tag("long")
     void aNamedArchitectureGetsTheNearestRegion() throws IOException {
         String text = TODAY + "faults: [{at: 20s, region-outage: eu-west-1}]\n";
 

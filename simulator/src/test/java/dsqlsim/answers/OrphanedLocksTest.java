@@ -41,6 +41,7 @@ class OrphanedLocksTest {
 
     /** With 2,000 keys, the locks cause a few brief outages. No timer ends the session of a paused client. */
     @Test
+    @Tag("long")
     void theDurationOfTheHeadlineGivesAVerdict() throws IOException {
         assertThat(forwarded("--set=duration=125s")).contains("set 'duration: 500s'");
         assertThat(forwarded("--set=duration=500s", "--repeat=1")).startsWith("PASS");
@@ -97,6 +98,7 @@ class OrphanedLocksTest {
         "self-managed, engine.keepalive=100s, 100",
         "self-managed, self-managed.keepalive=200s, 200"
     })
+    @Tag("long")
     void locksLastForTheIdleTimeAndTheProbes(String architecture, String setting, int seconds) throws Exception {
         String text = """
                 dsqlsim: 1
@@ -140,6 +142,7 @@ class OrphanedLocksTest {
     }
 
     @Test
+    @Tag("long")
     void assessMeetsTheLocksOfClientsWithALongThinkTime() throws IOException {
         String text = text("locks-of-punctual-clients").replace("900ms", "2s").replace("300ms", "700ms");
 
@@ -155,6 +158,7 @@ class OrphanedLocksTest {
         "100000, 1h, 300s, UNKNOWN",
         "1000000, 1h, never, UNKNOWN"
     })
+    @Tag("long")
     void onlyLocksThatCanFillThePoolWithholdAPass(int keys, String timeout, String keepAlive, PassStatus status)
             throws IOException {
         CommandAnswer answer = CommandAnswer.of(

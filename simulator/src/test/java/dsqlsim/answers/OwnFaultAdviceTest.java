@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The advice holds for a file's own fault. Unlike a standard failure, that can cause recurring outages. */
-@Tag("slow")
+@Tag("long")
 class OwnFaultAdviceTest implements AnswerProperty {
     @Test
     @Searched(SearchArea.ANSWERS)
@@ -22,7 +22,6 @@ class OwnFaultAdviceTest implements AnswerProperty {
 
     /** A remedy's run ends between two outages. */
     @Test
-    @Tag("long")
     void recurringOutagesGiveNoFalseImprovement() {
         assertThat(AssessmentReport.html(
                         checked(StoredSystem.read("chance-pause-2").system())))
@@ -32,7 +31,6 @@ class OwnFaultAdviceTest implements AnswerProperty {
 
     /** All writes stall without the changes, and most of them stall with the changes. */
     @Test
-    @Tag("long")
     void aPartialReturnOfServiceIsNotReportedAsHalfTheHarm() {
         assertThat(checked(StoredSystem.read("slow-writer").system()).findings())
                 .isNotEmpty()

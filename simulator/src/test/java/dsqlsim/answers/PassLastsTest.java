@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** A PASS of a one-minute run does not turn into a lasting outage. The log of a run beyond every deadline is the oracle. */
-@Tag("slow")
+@Tag("long")
 class PassLastsTest implements AnswerProperty {
     /** Every connection has been replaced after an hour, and the other deadlines of the grid are earlier. */
     private static final int LONG_SECONDS = 3_720;

@@ -33,7 +33,6 @@ class PendingChangesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             DSQL                  | clocks              | clock: {region: eu-west-1, lose-sync: true}
-            DSQL                  | clocks              | for: 1h, clock: {role: adjudicator, lose-sync: true}
             GLOBAL_WITH_LAG_LIMIT | lag-limit           | region-outage: eu-west-2
             AURORA                | connection-lifetime | dns: empty
             """)
@@ -53,6 +52,15 @@ class PendingChangesTest {
         Scenario scenario = ScenarioReader.read("cell.yaml", cell.text(), List.of(SHORT_TIMERS));
         assertThat(new FailureRun(scenario, 1, Options.STANDARD).simulate().verdict())
                 .isEqualTo(Verdict.MISSED);
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource(delimiter = '|', textBlock = """
+            DSQL                  | clocks              | for: 1h, clock: {role: adjudicator, lose-sync: true}
+            """)
+    void aDeadlineOutlastsADistantRepair(GridCell.GridSystem system, String kind, String fault) throws InvalidScenario {
+        aDeadlineGivesUnknownAndALongerRunFails(system, kind, fault);
     }
 
     @ParameterizedTest
@@ -118,6 +126,7 @@ class PendingChangesTest {
     }
 
     @Test
+    @Tag("long")
     void aRaceIsNamedExactlyIfTheSeedChoosesTheEvictedRegion() throws InvalidScenario {
         for (String cut : List.of(
                 "between: [[eu-west-1], [eu-west-2]]",

@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A column of {@code assess --architectures} equals the assessment of the file that {@code --out} saves for it. */
-@Tag("slow")
+@Tag("long")
 class PortedColumnTest implements AnswerProperty {
     @TempDir
     Path folder;

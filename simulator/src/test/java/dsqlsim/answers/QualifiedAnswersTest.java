@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A report says when chance or a gap in the model decides its answer, and claims no cause that the run does not show. */
-@Tag("slow")
+@Tag("long")
 class QualifiedAnswersTest {
     @Test
     void failedElectionsAreNotBlamedOnMissingComponents() throws IOException {

@@ -34,6 +34,7 @@ class RandomSamplesTest {
     }
 
     @Test
+    @Tag("long")
     void replicationsPassIfAnyOfThemHasAnInjection() throws IOException {
         String text = scenario("aurora-multi-az", "kinds: [zone-outage], places: [us-east-1c], mtbf: 10s");
         List<Long> counts = new ArrayList<>();
@@ -56,6 +57,7 @@ class RandomSamplesTest {
 
     @ParameterizedTest
     @CsvSource({"dsql-single-region", "aurora-multi-az"})
+    @Tag("long")
     void noSeedFalsifiesAPropertyBySparingTheSystem(String architecture) {
         Dsqlsim system = Dsqlsim.yaml(scenario(architecture, "kinds: [slow], mtbf: 2s"));
         List<RunOutcome> runs = LongStream.range(0, 12)

@@ -101,6 +101,7 @@ class RangeEndsTest implements AnswerProperty {
     }
 
     @Test
+    @Tag("long")
     void aFailoverThatAlwaysStallsHasNoFastEndOfZero() throws Exception {
         assertThat(ranges(DRILL + "objectives: {rto: 0s}"))
                 .contains("ranges from 1 s or less to")
@@ -108,6 +109,7 @@ class RangeEndsTest implements AnswerProperty {
     }
 
     @Test
+    @Tag("long")
     void theSlowEndNamesItsOwnParameter() throws Exception {
         assertThat(ranges(DRILL.replace(", connections: {max-age: 0s}", "")
                         + "settings: {rds.multi-az-instance: on}\nobjectives: {rto: 20s}"))

@@ -135,6 +135,7 @@ class RecordedFactsTest implements AnswerProperty {
     }
 
     @Test
+    @Tag("long")
     void showsEveryOutage() throws Exception {
         String screen = screen(
                 40,
@@ -157,6 +158,7 @@ class RecordedFactsTest implements AnswerProperty {
 
     @ParameterizedTest
     @ValueSource(ints = {6, 100})
+    @Tag("long")
     void anEvictionSetsTheNeededConnections(int pool) throws Exception {
         assertThat(screen(
                         35,
@@ -191,6 +193,7 @@ class RecordedFactsTest implements AnswerProperty {
     }
 
     @Test
+    @Tag("long")
     @Searched(SearchArea.ANSWERS)
     void aFaultAfterManyHarmlessOnesKeepsItsLines() throws Exception {
         for (int seed : Campaign.seeds(1)) {

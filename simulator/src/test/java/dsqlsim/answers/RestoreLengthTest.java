@@ -17,10 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A comparison follows a restore to its end, whatever the architecture, the data size and the objective are. */
-@Tag("slow")
+@Tag("long")
 class RestoreLengthTest {
     @Test
-    @Tag("long")
     void aComparisonMeasuresTheWholeRestoreOfDsql() throws InvalidScenario, InterruptedException {
         aComparisonMeasuresTheWholeRestore("dsql-single-region", 1, 300, "rpo: 48h", Verdict.MET);
     }

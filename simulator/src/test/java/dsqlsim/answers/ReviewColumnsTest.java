@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** Each column of a review is exactly the assessment of its file alone. */
-@Tag("slow")
+@Tag("long")
 class ReviewColumnsTest implements AnswerProperty {
     private static final List<String> ARCHITECTURES = List.of(
             "aurora-multi-az",

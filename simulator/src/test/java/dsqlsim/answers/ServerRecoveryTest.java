@@ -94,6 +94,7 @@ class ServerRecoveryTest {
     }
 
     @Test
+    @Tag("long")
     void storageIsRebuiltAfterAPowerLossButNotAfterACrash() throws InvalidScenario {
         String scenario = """
                 duration: 90s

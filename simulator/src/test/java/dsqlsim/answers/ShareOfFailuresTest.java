@@ -56,6 +56,7 @@ class ShareOfFailuresTest implements AnswerProperty {
     }
 
     @Test
+    @Tag("long")
     void anExcessThatIsNotSignificantIsUnknownAndTheUsualSharePasses() throws InvalidScenario {
         List<RtoDoubt> doubts = new ArrayList<>();
         for (int seed = 1; seed <= 6; seed++) {

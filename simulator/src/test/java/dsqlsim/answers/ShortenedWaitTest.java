@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ending a run during its longest wait, once that wait is the longest, names the same setting. */
-@Tag("slow")
+@Tag("long")
 class ShortenedWaitTest implements AnswerProperty {
     /** A shorter time does not show whether requests are late. */
     private static final double MARGIN_SECONDS = 1;
@@ -52,7 +52,6 @@ class ShortenedWaitTest implements AnswerProperty {
             DSQL_PEERS   | connections.pool            | region-outage: eu-west-1 | workload.app.routing={failover: [eu-west-2]}; workload.app.connections.pool=1; workload.app.arrivals=11/s
             DSQL_PEERS   | connections.pool            | for: 20s, region-outage: eu-west-1 | workload.app.routing={failover: [eu-west-2]}; workload.app.connections.pool=1; workload.app.arrivals=13/s
             """)
-    @Tag("long")
     void holdsForLongWaits(GridSystem system, String setting, String fault, String override) throws InvalidScenario {
         assertThat(check(new GridCell(system, fault), ("duration=200s; " + override).split("; ", -1)))
                 .endsWith(setting);

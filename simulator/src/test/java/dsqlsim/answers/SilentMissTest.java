@@ -101,7 +101,7 @@ class SilentMissTest {
     /** Most systems meet an RTO of an hour, and none passes with a planted doubt. */
     @ParameterizedTest
     @ValueSource(strings = {"sweep", "risk"})
-    @Tag("slow")
+    @Tag("long")
     @Searched(SearchArea.OTHER)
     void aStudyExitsWithZeroOnlyIfItPasses(String command) throws Exception {
         OrdinarySystem system = OrdinarySystems.generate(Campaign.firstSeed());

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two descriptions of one system have the same RTO, unserved share and abort rate, apart from chance. */
-@Tag("slow")
+@Tag("long")
 class StatisticalRewritesTest {
     private static final int SEEDS = 5;
     private static final String NEIGHBOUR = "neighbour";

@@ -34,6 +34,7 @@ class TimelineRecordsTest implements AnswerProperty {
     }
 
     @Test
+    @Tag("long")
     @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
         checkAll(UserSystem.sequence(6));

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
  * Setting each timer of the timeline to its printed value keeps the fingerprint. Doubling one, with its partner, delays its event or
  * prevents it. A longer timer also changes other things by chance, so the second part must hold in nine systems of ten.
  */
-@Tag("slow")
+@Tag("long")
 class TimelineTimersTest implements AnswerProperty {
     private static final Pattern AMOUNT =
             Pattern.compile("(?<![\\w.])\\d+(\\.\\d+)?(?![\\d%])|(?<=^x|\\.\\.)\\d+(\\.\\d+)?");

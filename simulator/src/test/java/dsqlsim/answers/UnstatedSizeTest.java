@@ -61,6 +61,7 @@ class UnstatedSizeTest {
     }
 
     @Test
+    @Tag("long")
     void aComparisonRecommendsByCostOnlyIfTheSizeCannotReverseIt() throws IOException {
         assertThat(compared("cost.row-size: 1KiB"))
                 .contains("dsql-single-region and aurora-multi-az pass", "costs overlap", "set engine.capacity")

@@ -69,6 +69,7 @@ class UntilRepairTest implements AnswerProperty {
             active-active-lww | timeout: 2s, application: {standby: us-east-2} | 1h | connection-failure: {target: us-east-1, share: 100%}
             aurora-multi-az   | timeout: 2s                                    | 5s | for: 10m, region-outage: us-east-1
             """)
+    @Tag("long")
     void aSlowTimerIsAwaited(String architecture, String client, String rto, String fault) throws Exception {
         String text =
                 """

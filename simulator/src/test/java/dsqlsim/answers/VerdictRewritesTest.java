@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A worse failure never gets a better verdict, and a looser objective never gets a worse one. */
-@Tag("slow")
+@Tag("long")
 class VerdictRewritesTest {
     /** Two runs with other random numbers can differ by this much at the edges of an outage. */
     private static final double CHANCE_SECONDS = 2.5;

@@ -105,7 +105,7 @@ class RemedyImportTest {
     }
 
     static Stream<List<String>> sample() {
-        return cases().filter(each -> FullCheck.includes(each.get(0).equals("Rds MultiAZ=false")));
+        return cases().filter(each -> FullCheck.includes(each.get(1).equals("zone rpo=0s")));
     }
 
     @ParameterizedTest
@@ -150,7 +150,7 @@ class RemedyImportTest {
 
     @ParameterizedTest
     @CsvSource({"region, backup.copy-to", "maintenance, blue-green"})
-    @Tag("slow")
+    @Tag("long")
     void aMultiAzClusterGetsNoRemedyThatRdsLacks(String row, String key) throws IOException {
         for (String deployment : List.of("none", "cluster")) {
             SystemFile system = imported(

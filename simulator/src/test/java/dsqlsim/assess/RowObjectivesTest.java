@@ -36,6 +36,7 @@ class RowObjectivesTest {
     private static final String CRASH = "faults: [{id: mine, at: 20s, crash: {role: writer}}]\n";
 
     @Test
+    @Tag("long")
     void aRowRunsAsIfItsTypeHadItsLimitsAndOtherRowsKeepTheirs() {
         for (UserSystem generated : UserSystem.sequence(6)) {
             String text = generated.withFault() + UserSystem.objectives("rto: 1h, rpo: 5s, within: 2s");

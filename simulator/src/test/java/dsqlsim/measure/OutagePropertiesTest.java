@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Properties of outages on generated scenarios of every architecture. All properties share the two runs of a scenario. */
-@Tag("slow")
+@Tag("long")
 class OutagePropertiesTest {
     private static final int RUNS = 16;
     private static final long FAULT = UserSystem.FAULT_AT * 1_000 * MS;

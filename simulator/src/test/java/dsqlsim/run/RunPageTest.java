@@ -65,6 +65,7 @@ class RunPageTest {
 
     @Test
     @Tag("external")
+    @Tag("long")
     void theFirstScreenHasTheFaultsTheLoadTheHotRowAndTheCards(@TempDir Path folder) throws IOException {
         Path page = Files.writeString(folder.resolve("page.html"), HtmlReport.render(result));
         try (Browser browser = Browser.start()) {
