@@ -6,18 +6,18 @@ import dsqlsim.lab.EditSequences;
 import dsqlsim.report.Browser;
 import dsqlsim.run.conclude.ModelId;
 import dsqlsim.testing.Campaign;
+import dsqlsim.testing.OneSeed;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
@@ -70,13 +70,10 @@ class LabEditsPageTest {
         }
     }
 
-    @TestFactory
-    @Tag("campaign")
-    Stream<DynamicTest> theRunTheLinkAndTheFileAgreeAfterAnySequence(@TempDir Path folder) {
-        return DynamicTest.stream(
-                EditSequences.batches(1, Campaign.size(1, 30, 200)).stream(),
-                seeds -> "seeds " + seeds,
-                seeds -> EditSequences.check(browser, server.address().toString(), folder, seeds));
+    @Test
+    @Searched(SearchArea.BROWSER)
+    void theRunTheLinkAndTheFileAgreeAfterAnySequence(@TempDir Path folder) throws Exception {
+        EditSequences.check(browser, server.address().toString(), folder, Campaign.firstSeed() + 1L);
     }
 
     @Test
@@ -325,13 +322,15 @@ class LabEditsPageTest {
     @Test
     void aReportNamesTheButtonInsteadOfTheOption() {
         startPage();
-        follow("""
-                {text: `dsqlsim: 1
+        String text = OneSeed.scenario("""
+                dsqlsim: 1
                 duration: 15s
                 topology: {regions: [us-east-1, us-east-2], witness: us-west-2, shards: 2, partitions: 1}
                 workload: [{region: us-east-1, arrivals: 5/s, timeout: 2s, transactions: {writes: 1}}]
                 faults: [{at: 2s, region-outage: us-east-2}]
-                objectives: {region: {rto: 8s}}`, cell: 'UNKNOWN, 11.4 s'}""");
+                objectives: {region: {rto: 8s}}
+                """);
+        follow("{text: `" + text + "`, cell: 'UNKNOWN, 11.4 s'}");
         assertThat(browser.framedText("report", "body"))
                 .contains("Estimate RTO range")
                 .doesNotContain("--ranges");

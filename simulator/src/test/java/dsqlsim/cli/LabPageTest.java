@@ -3,7 +3,6 @@ package dsqlsim.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.report.Browser;
-import dsqlsim.testing.FullOnly;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -86,7 +85,7 @@ class LabPageTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aShorterDetectionIsBetterThanThePreviousRun() {
         open("");
         until("!$('gallery').hidden");
@@ -104,7 +103,7 @@ class LabPageTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aRunIsCancelledAndRunAgain() {
         open("");
         until("!$('gallery').hidden");
@@ -128,7 +127,7 @@ class LabPageTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void aCauseWithoutAnAssumedWaitCanBeTested() throws IOException {
         open("#own");
         until("$('gist').textContent && $('cancel').hidden");
@@ -147,7 +146,7 @@ class LabPageTest {
     }
 
     @Test
-    @FullOnly
+    @Tag("long")
     void designsAreComparedAndRangesTold() throws IOException {
         open("#own");
         until("document.getElementById('gist').textContent && document.getElementById('cancel').hidden");

@@ -27,7 +27,6 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.LongStream;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
@@ -38,7 +37,7 @@ import org.openqa.selenium.interactions.Actions;
 
 /**
  * Applies random sequences of the web UI's controls, shortcuts and tabs. After each, the page's run, its link and its downloaded file have the same
- * fingerprint, and no edit is missing. {@code -Ddsqlsim.lab.first=N} selects the first sequence, and {@code -Ddsqlsim.lab.sequences=N} their number.
+ * fingerprint, and no edit is missing.
  */
 public final class EditSequences {
     /** One small system in the forms that an edit must handle. Typing adds words after "notes". */
@@ -85,7 +84,6 @@ public final class EditSequences {
 
     private static final List<String> PARAMETERS = List.of("journal.persist", "network.zone", "adjudicator.check-time");
     private static final int ACTIONS = 6;
-    private static final int BATCH = 25;
 
     /** A slow user holds a button for this long. The page has time to apply the value that the press submits. */
     private static final Duration PRESS = Duration.ofMillis(400);
@@ -184,25 +182,13 @@ public final class EditSequences {
         this.address = address;
         this.folder = folder;
         random = new SplittableRandom(seed);
-        original = new Version(any(FORMS), Map.of());
+        original = new Version(Campaign.input("scenario.yaml", any(FORMS)), Map.of());
         current = original;
         name = "seed-" + seed + (original.text().startsWith("{") ? ".json" : ".yaml");
     }
 
-    /** Returns the seeds in batches. Each batch is a test, so that a busy machine does not reach the time limit. */
-    public static List<List<Long>> batches(long offset, int defaultCount) {
-        long first = Long.getLong("dsqlsim.lab.first", Campaign.firstSeed() + offset);
-        long end = first + Integer.getInteger("dsqlsim.lab.sequences", defaultCount);
-        List<List<Long>> batches = new ArrayList<>();
-        for (long from = first; from < end; from += BATCH) {
-            batches.add(
-                    LongStream.range(from, Math.min(end, from + BATCH)).boxed().toList());
-        }
-        return batches;
-    }
-
-    /** Checks some sequences on the web UI at an address. */
-    public static void check(Browser browser, String address, Path folder, List<Long> seeds) throws Exception {
+    /** Checks the sequence of a seed on the web UI at an address. */
+    public static void check(Browser browser, String address, Path folder, long seed) throws Exception {
         ChromeDriver driver = browser.driver;
         Path downloads = Files.createDirectories(folder.resolve("downloads"));
         driver.manage().window().setSize(new Dimension(1100, 700));
@@ -217,9 +203,7 @@ public final class EditSequences {
         driver.get(address);
         browser.until("!$('gallery').hidden");
         browser.complaints();
-        for (long seed : seeds) {
-            new EditSequences(browser, address, folder, seed).run();
-        }
+        new EditSequences(browser, address, folder, seed).run();
         driver.executeCdpCommand("Page.removeScriptToEvaluateOnNewDocument", script);
         // If the page is older than ten seconds, the first flood only starts a new count.
         String last = "for (let i = 1; i <= " + 2 * FLOOD + "; i++) history.replaceState(null, '', '#' + i);";

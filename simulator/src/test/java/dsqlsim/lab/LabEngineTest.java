@@ -10,8 +10,8 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.Library;
 import dsqlsim.scenario.parse.ScenarioReader;
-import dsqlsim.testing.Campaign;
-import dsqlsim.testing.FullOnly;
+import dsqlsim.testing.FullCheck;
+import dsqlsim.testing.OneSeed;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +92,7 @@ class LabEngineTest {
 
     /** Seen from the first fault on, a transaction waits for what is cut off; and a run is the same however often it is stopped. */
     @Test
-    @FullOnly
+    @Tag("long")
     void aRunIsStoppedAndLookedAt() throws InvalidScenario, JacksonException {
         Library.Text text = Library.text("region-isolation");
         JsonNode stopped = step(text.content(), "lost-message", 0, "", false);
@@ -241,7 +241,7 @@ class LabEngineTest {
 
     @Test
     void aSettingLeavesTheRestOfABundledScenarioAsItIs() throws JacksonException {
-        for (String name : Campaign.SCENARIO_SAMPLE) {
+        for (String name : FullCheck.SCENARIO_SAMPLE) {
             String text = Library.bundled(name);
             String edited = set(text, "network.zone", "777us", text);
             assertThat(read(LabEngine.check(name, edited, text)).get("changed").toString())
@@ -306,7 +306,8 @@ class LabEngineTest {
                 "workload.virginia.arrivals=10/s",
                 "workload.ohio.arrivals=10/s",
                 "topology.shards=2",
-                "topology.partitions=1");
+                "topology.partitions=1",
+                OneSeed.OVERRIDE);
         JsonNode found = read(LabEngine.ranges("a.yaml", overridden(text, light), Tasks.IN_TURN, share -> {}));
         assertThat(found.get("sure").asString()).contains("ranges from", "membership.detect");
         assertThat(found.get("recoveries"))
