@@ -19,7 +19,7 @@ record CommandGroup(String task, List<ListedCommand> commands) {
                     "Simulate a scenario",
                     new ListedCommand("run", "Run scenarios, and report on each."),
                     new ListedCommand("list", "List or search the bundled scenarios."),
-                    new ListedCommand("init", "Copy a bundled scenario as a starting point."),
+                    new ListedCommand("init", "Write a starter scenario, or copy a bundled one."),
                     new ListedCommand("check", "Validate scenarios."),
                     new ListedCommand("import", "Translate a log, pgbench scripts or infrastructure code."),
                     new ListedCommand("sweep", "Run a parameter study."),

@@ -33,7 +33,7 @@ import picocli.CommandLine.RunLast;
             "Examples:",
             "  dsqlsim run region-loss --html report.html  run a bundled scenario",
             "  dsqlsim list zone                           find scenarios about zones",
-            "  dsqlsim init region-loss mine.yaml          copy one as a starting point",
+            "  dsqlsim init mine.yaml                      write a scenario for your system",
             "  dsqlsim check mine.yaml                     validate your changes",
             "  dsqlsim help run                            show the options of a command",
             "",
