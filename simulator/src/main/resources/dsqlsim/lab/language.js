@@ -91,6 +91,16 @@ function find(schema, path) {
   return found;
 }
 
+/** Returns the zones of the regions that a text lists under `regions`, or else of the default regions. The text may have errors. */
+function zonesOf(text, places) {
+  const listed = places.flatMap(({name, city}) => [...text.matchAll(new RegExp(`${name}(?![\\w-])(?:"?:\\s*{?\\s*"?zones"?: *(\\d))?`, 'g'))]
+    .filter(({index}) => contextAt(text, index).path[1] === 'regions' && !contextAt(text, index).comment)
+    .map(([, count = 3]) => ({name, city, count})));
+  const usual = places.filter(each => /^us-east-[12]$/.test(each.name)).map(each => ({...each, count: 3}));
+  return (listed.length ? listed : usual)
+    .flatMap(({name, city, count}) => [...'abcdefghi'.slice(0, count)].map(letter => ({name: name + letter, about: `A zone in ${city}`})));
+}
+
 /** What may stand at a place, [{name, about}]: fields that are not there yet, or values. `places` are the names of regions. */
 export function suggestions(schema, text, cursor, places) {
   const {path, word, key, comment} = contextAt(text, cursor);
@@ -107,6 +117,9 @@ export function suggestions(schema, text, cursor, places) {
     }
     const field = path.filter(each => each !== '[]').at(-1) ?? '';
     if (/^(regions?|witness|home|failover|isolate|between|region-outage|to)$/.test(field)) places.forEach(each => known.set(each.name, each.city));
+    if (/^(zone|zone-outage|isolate|between|crash|pause|target)$/.test(field) && path[0] !== 'objectives' && path[0] !== 'network') {
+      zonesOf(text, places).forEach(each => known.set(each.name, each.about));
+    }
   }
   const all = [...known].map(([name, about]) => ({name, about}));
   const starts = all.filter(each => each.name.startsWith(word));

@@ -68,7 +68,7 @@ public final class AssessmentWords {
         String failure = omitted(result).isEmpty() ? "failure" : "assessed failure";
         if (judged.isEmpty()) {
             return "No objective applies to the " + failure + "s of " + name
-                    + ", so they were measured but not judged.";
+                    + ", so they were measured but not judged. Under 'objectives', add 'rto: 30s' with your limit.";
         }
         List<String> missed = failures(judged, Verdict.MISSED);
         List<String> unknown = failures(judged, Verdict.UNKNOWN);

@@ -212,12 +212,14 @@ public final class Summarizer {
     }
 
     private String missingObjective() {
-        List<String> keys = result.faults().stream()
+        List<String> lines = result.faults().stream()
                 .filter(each -> !FaultWords.isResponse(each) && each.noEffect() == null)
-                .map(each -> "objectives." + each.disruption())
+                .map(each -> "'" + each.disruption() + ": {rto: 30s, rpo: 0s}'")
                 .distinct()
                 .toList();
-        return keys.isEmpty() ? "" : " No objective applies: set " + Words.listed(keys) + ".";
+        return lines.isEmpty()
+                ? ""
+                : " No objective applies: under 'objectives', add " + Words.listed(lines) + " with your limits.";
     }
 
     /** An outage without an end, in any fault or run, makes the result a lower bound. */

@@ -49,7 +49,8 @@ public record Outage(List<Target> targets) implements Action {
         for (Target each : places) {
             boolean right = each.isPlace() && (each.zone() != null) == zones;
             if (!right && (!each.isPlace() || Targets.exists(each, scope))) {
-                yaml.reject("expected a " + (zones ? "zone" : "region") + ", not '" + each + "'");
+                yaml.reject("expected a " + (zones ? "zone" : "region") + ", not '" + each + "'"
+                        + (zones ? Targets.exampleZone(each, scope) : ""));
             }
             each.nodeKeys()
                     .forEach(key -> scope.notes()

@@ -64,7 +64,8 @@ public final class Targets {
                     .map(AwsRegion::name)
                     .filter(known::contains)
                     .orElse(name);
-            yaml.refuseReference("unknown region or zone '" + name + "'" + Suggestion.of(meant, known) + known(known));
+            yaml.refuseReference("unknown region or zone '" + name + "'" + Suggestion.of(meant, known)
+                    + known(known, scope.topology().places()));
         }
         return found.orElse(Target.region(name));
     }
@@ -129,9 +130,17 @@ public final class Targets {
     private static Target zone(Cursor yaml, FaultScope scope) {
         Target place = place(yaml, scope);
         if (place.zone() == null && exists(place, scope)) {
-            yaml.reject("expected a zone, not the region '" + place.region() + "'");
+            yaml.reject("expected a zone, not the region '" + place.region() + "'" + exampleZone(place, scope));
         }
         return place;
+    }
+
+    /** Returns the end of an error message that names a valid zone, in the target's region if that has clients. */
+    static String exampleZone(Target target, FaultScope scope) {
+        Geography places = scope.topology().places();
+        boolean inRegion = target.region() != null && places.isFullRegion(target.region());
+        String region = inRegion ? target.region() : places.regionName(0);
+        return "; a valid zone is " + places.zoneNames(region).getFirst();
     }
 
     /** True if a place is in the topology: if not, that has been said. */
@@ -145,8 +154,10 @@ public final class Targets {
                 .map(region -> region.equals(name) ? Target.region(name) : Target.zone(region, name));
     }
 
-    private static String known(List<String> names) {
-        return names.size() > 12 ? "" : " (known: " + String.join(", ", names) + ")";
+    private static String known(List<String> names, Geography places) {
+        return names.size() > 12
+                ? " (known: " + places.regionName(0) + ", " + places.zoneName(0, 0) + " and others)"
+                : " (known: " + String.join(", ", names) + ")";
     }
 
     private static <T> List<T> notEmpty(Cursor yaml, List<T> list) {

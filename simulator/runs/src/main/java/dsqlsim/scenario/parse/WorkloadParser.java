@@ -79,7 +79,8 @@ final class WorkloadParser {
         String ofZone = zone == null ? home : topology.places().regionOf(zone).orElse(home);
         String region = regionField.or(ofZone, this::region);
         if (zone != null && !zoneField.refused() && !regionField.refused() && !region.equals(ofZone)) {
-            zoneField.reject("expected a zone of " + region + ", not '" + zone + "'");
+            zoneField.reject("expected a zone of " + region + ", not '" + zone + "'; a valid zone is "
+                    + topology.places().zoneNames(region).getFirst());
         }
         ArrivalsSpec arrivals = fields.exactlyOne("kind of arrivals", arrivals());
         List<TransactionSpec> transactions = transactions(fields, arrivals);
