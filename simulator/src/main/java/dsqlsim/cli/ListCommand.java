@@ -38,7 +38,8 @@ public final class ListCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "WORD",
             arity = "0..*",
-            description = "List only the scenarios whose name, question and kinds of fault have all these words.")
+            description =
+                    "List only the scenarios whose name, question, architecture and kinds of fault have all these words.")
     private List<String> words = List.of();
 
     @Option(names = "--json", paramLabel = "F", description = "Write the list as JSON.")

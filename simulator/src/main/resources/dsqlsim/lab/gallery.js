@@ -10,7 +10,9 @@ const ARCHITECTURES = {
   'self-managed': ['Self-managed database', 'self-hosted PostgreSQL pg Patroni'],
   'active-active-lww': ['Active-active, last writer wins', 'LWW multi-master DynamoDB global tables'],
 };
-const architectureOf = text => ARCHITECTURES[/^ *architecture: ([\w-]+)/m.exec(text)?.[1]] ?? ['Aurora DSQL', 'Amazon AWS PostgreSQL pg'];
+const architectureName = text => /^ *architecture: ([\w-]+)/m.exec(text)?.[1] ?? '';
+const architectureOf = text => ARCHITECTURES[architectureName(text)] ?? ['Aurora DSQL', 'Amazon AWS PostgreSQL pg'];
+const regionsOf = text => /^ *regions: \[[^,\]]+,[^,\]]+]/m.test(text) ? 'two-region 2-region two regions' : '';
 const FEATURED = {
   'az-power-interruption': 'Zone loss',
   'region-loss': 'Region loss',
@@ -44,7 +46,7 @@ export function showGallery(scenarios, model) {
   $('search').oninput = () => {
     const terms = wordsOf($('search').value);
     const found = [...new Set([...featured, ...scenarios])]
-      .filter(each => matches(`${each.name} ${item(each).textContent}`, `${each.group} DB ${architectureOf(each.text)[1]}`, terms));
+      .filter(each => matches(`${each.name} ${item(each).textContent}`, `${each.group} DB ${architectureName(each.text)} ${architectureOf(each.text)[1]} ${regionsOf(each.text)}`, terms));
     $('listed').replaceChildren(...(terms.length ? found : featured).map(item));
     $('matches').textContent = terms.length ? `${found.length} of ${scenarios.length} scenarios` : '';
   };

@@ -69,7 +69,8 @@ public final class Library {
                             "journal-replica-slow",
                             "storage-replica-loss",
                             "query-processor-crash",
-                            "rolling-maintenance")),
+                            "rolling-maintenance",
+                            "multi-region-zone-outage")),
             new Group(
                     "AWS Resilience Hub tests",
                     List.of(

@@ -2,6 +2,7 @@ package dsqlsim.scenario.parse;
 
 import dsqlsim.fault.Fault;
 import dsqlsim.scenario.InvalidScenario;
+import dsqlsim.scenario.Scenario;
 import dsqlsim.text.Keywords;
 import dsqlsim.text.Suggestion;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds bundled scenarios by the words of their names, questions and kinds of fault. */
+/** Finds bundled scenarios by the words of their names, questions, architectures and kinds of fault. */
 public final class ScenarioSearch {
     private static final int SUGGESTIONS_MAX = 3;
     private static final Map<String, String> SYNONYMS = Map.of(
@@ -43,18 +44,20 @@ public final class ScenarioSearch {
         List<String> found = new ArrayList<>();
         for (String name : Library.NAMES) {
             String text = name + question(name);
-            if (count(words, text) == words.size() || count(words, text + " " + faultKinds(name)) == words.size()) {
+            if (count(words, text) == words.size() || count(words, text + " " + contents(name)) == words.size()) {
                 found.add(name);
             }
         }
         return found;
     }
 
-    private static String faultKinds(String name) throws InvalidScenario {
+    /** Returns the words for a scenario's architecture and kinds of fault. */
+    private static String contents(String name) throws InvalidScenario {
         Library.Text text = Library.text(name);
-        return ScenarioReader.read(text.path(), text.content(), List.of()).faults().stream()
-                .map(Fault::kind)
-                .collect(Collectors.joining(" "));
+        Scenario scenario = ScenarioReader.read(text.path(), text.content(), List.of());
+        return scenario.topology().design().name()
+                + (scenario.topology().places().fullRegions() == 2 ? " two 2 regions " : " ")
+                + scenario.faults().stream().map(Fault::kind).collect(Collectors.joining(" "));
     }
 
     /** Returns the end of the error message for an unknown scenario. A file's path is not searched for words. */
