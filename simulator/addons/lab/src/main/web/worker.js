@@ -6,8 +6,8 @@ const simulator = load(new URL('simulator.wasm', import.meta.url).href).then(loa
 const calls = {
   gallery: on => on.gallery(),
   check: (on, {path, text, original = text}) => on.check(path, text, original),
-  run: (on, {path, text}, progress) => on.run(path, text, progress),
-  ranges: (on, {path, text}, progress) => on.ranges(path, text, progress),
+  run: (on, {path, text}, progress, event) => on.run(path, text, progress, event),
+  ranges: (on, {path, text}, progress, event) => on.ranges(path, text, progress, event),
   diff: (on, {path, text, previous}, progress) => on.diff(previous.path, previous.text, path, text, progress),
   compare: (on, {path, text}, progress) => on.compare(path, text, progress),
   assess: (on, {path, text, alternative = '', until = ''}, progress, event) => on.assess(path, text, alternative, until, progress, event),

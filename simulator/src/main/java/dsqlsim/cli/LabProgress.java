@@ -1,6 +1,7 @@
 package dsqlsim.cli;
 
 import dsqlsim.json.JsonObject;
+import dsqlsim.lab.RunListener;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -9,13 +10,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.DoubleConsumer;
 
 /**
  * Streams the progress and the answer of one request to the browser. A server notices a closed connection only when it writes, so the last
  * progress is repeated at short intervals even if the simulation reports none.
  */
-final class LabProgress implements DoubleConsumer {
+final class LabProgress implements RunListener {
     private static final long HEARTBEAT_MILLIS = 100;
 
     private final OutputStream out;
@@ -31,8 +31,8 @@ final class LabProgress implements DoubleConsumer {
         heartbeat();
     }
 
-    /** Sends a partial result, which is a JSON value. */
-    void event(String json) {
+    @Override
+    public void event(String json) {
         write("{\"event\":" + json + "}");
     }
 

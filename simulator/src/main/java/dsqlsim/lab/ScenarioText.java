@@ -63,7 +63,7 @@ record ScenarioText(String path, String text) {
         if (!value.isEmpty() && !value.equals(before.get(id))) {
             return withOverrides(List.of(id + "=" + value));
         }
-        YamlMap stated = before.isEmpty() ? new YamlMap() : Document.editable(original.text);
+        YamlMap stated = original.validFile(List.of());
         YamlMap file = validFile(List.of());
         restore(file, stated, SETTINGS, id);
         if (id.startsWith(NETWORK + ".")) {

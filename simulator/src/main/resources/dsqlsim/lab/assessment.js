@@ -2,7 +2,7 @@
 import {$, make, rowTitle, table, unbroken} from './dom.js';
 import {ask} from './engine.js';
 import {pack} from './link.js';
-import {download, showReport} from './results.js';
+import {download, showReport, withButtons} from './results.js';
 
 /** Returns a link that opens a scenario in another tab, so that the assessment stays. */
 function linkTo(scenario, content, className = '') {
@@ -62,7 +62,7 @@ export class Assessment {
 
     $('assessment-note').textContent = '';
     Object.assign($('assessment-badge'), {textContent: status.text, className: 'outcome-badge ' + status.tone});
-    $('assessment-answer').replaceChildren(...unbroken(answer));
+    $('assessment-answer').replaceChildren(...unbroken(withButtons(answer, [request])));
     $('advice').hidden = !options.length;
     $('advice-lead').textContent = !remedied ? 'No option meets every objective.' : stage === 'end' ? 'This fix is recommended.' : 'This fix met the objectives in a first test.';
     $('advice-reason').textContent = reason;
@@ -74,9 +74,9 @@ export class Assessment {
     showReport('document-report', 'Assessment document', report, name + '-assessment.html', [request]);
   }
 
-  #option({facts, patch, file, scenario}) {
+  #option({facts, changes, patch, file, scenario}) {
     const phrase = ({text, tone}) => ['good', 'bad', 'unsure'].includes(tone) ? [make('span', text, 'tag ' + tone), ' '] : unbroken(text);
-    const open = linkTo({name: file.replace(/\.yaml$/, ''), text: scenario}, 'Open the corrected scenario');
+    const open = linkTo({name: file.replace(/\.yaml$/, ''), text: scenario, fix: changes.join('; '), shows: ['assess'], until: 'matrix'}, 'Open the corrected scenario');
     return make('article', [
       make('dl', facts.flatMap(({name, phrases}) => [make('dt', name), make('dd', phrases.flatMap(phrase))])),
       make('details', [make('summary', 'Edits to the file'), make('pre', patch.join('\n'))]),

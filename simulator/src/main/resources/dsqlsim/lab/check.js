@@ -2,7 +2,7 @@
 import {$, make, notify, unbroken} from './dom.js';
 import {ask} from './engine.js';
 import {questionOf} from './origin.js';
-import {editor, file, isEdited, opened, restorable} from './scenario.js';
+import {baseline, editor, file, isEdited, opened, restorable} from './scenario.js';
 import {showValues} from './sliders.js';
 import {clearErrorStatus} from './work.js';
 
@@ -19,13 +19,14 @@ export async function check() {
   notify('cell', !isEdited() && opened.cell && `This is the worst run of an assessment's cell: ${opened.cell}. `
     + 'Its figures can differ from the cell\'s, because it has the full load and the assessment can use a scale model. '
     + 'Its verdict can differ, because the cell judges many runs and the plausible values of unpublished parameters.');
+  notify('fix', !isEdited() && opened.fix && `This scenario has an assessment's fix: ${opened.fix}. Assess tests it with the standard failures.`);
   const untitled = questionOf(opened.text) ? file().path : opened.question; // A deleted question no longer applies.
   const question = isEdited() ? questionOf(editor.text) ?? untitled : opened.question;
   $('question').replaceChildren(...unbroken(question));
   if (!$('bench').hidden) document.title = question;
 
   const {text} = editor;
-  const found = await ask('check', {path: file().path, text, original: opened.text});
+  const found = await ask('check', {path: file().path, text, original: baseline ?? opened.text});
   if (text !== editor.text) return found.ok; // A later check shows the new text.
   editor.mark(found.problems.filter(each => each.line > 0));
   $('problems').replaceChildren(...found.problems.map(({file, line, column, message}) =>

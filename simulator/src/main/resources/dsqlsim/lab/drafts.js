@@ -4,6 +4,7 @@ import {$, make} from './dom.js';
 const KEY = 'dsqlsim-draft-';
 /** Each tab stores the id of the draft that it shows. Other tabs then leave that draft unchanged, even while the browser has frozen this one. */
 const TAB = 'dsqlsim-tab-';
+const RESET = 'dsqlsim-reset';
 const newId = () => Math.random().toString(36).slice(2);
 const ownTab = TAB + newId();
 let shownId;
@@ -13,7 +14,10 @@ export const DRAFT = '#draft=';
 /** The drafts that the browser has refused, by key. Storage can be full, or forbidden in an embedded page. */
 const unstored = new Map();
 
-/** Returns {id, name, origin, text, saved}, or null. `origin` is the address of the scenario that was edited. */
+/**
+ * Returns {id, name, origin, text, baseline, saved, splitFrom}, or null. `origin` is the address of the scenario that was edited.
+ * `splitFrom` is the id of the draft that another tab kept when this one began.
+ */
 export const readDraft = id => unstored.get(KEY + id) ?? attempt(() => JSON.parse(localStorage.getItem(KEY + id)));
 
 const storedKeys = () => attempt(() => Object.keys(localStorage)) ?? [];
@@ -38,10 +42,23 @@ export const isExclusive = draft => isLatest(draft) && !isShownElsewhere(draft);
 
 /** Stores and returns the next version of a draft. It becomes a new draft unless the `previous` version is exclusive. */
 export function saveDraft(previous, content) {
-  const draft = {...content, id: isExclusive(previous) ? previous.id : newId(), saved: Date.now()};
+  const identity = isExclusive(previous) ? {id: previous.id} : {id: newId(), splitFrom: previous ? readDraft(previous.id)?.id : undefined};
+  const draft = {...content, ...identity, saved: Date.now()};
   unstored.set(KEY + draft.id, draft);
   store();
   return draft;
+}
+
+/** Remembers the draft that this tab has reset, also over a reload. */
+export const rememberReset = draft => attempt(() => {
+  sessionStorage.removeItem(RESET);
+  if (draft) sessionStorage.setItem(RESET, JSON.stringify(draft));
+});
+
+/** Returns that draft as it was at the reset, or null if it has been discarded since. */
+export function resetDraft() {
+  const draft = attempt(() => JSON.parse(sessionStorage.getItem(RESET)));
+  return draft && readDraft(draft.id) ? draft : null;
 }
 
 /** Stores each unstored draft that the browser accepts. */

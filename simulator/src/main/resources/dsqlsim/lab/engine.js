@@ -13,7 +13,7 @@ const CHECK_MAX_SECONDS = 20;
 /**
  * Asks the simulator what LabEngine answers, by the name of the method. `body` has path and text where a scenario is meant. `progress`
  * receives the finished share. Aborting `end` stops the request, and so does its time limit. `onEvent` receives the partial results of
- * an assessment.
+ * a run or an assessment.
  */
 export function ask(name, body = {}, progress = () => {}, end = new AbortController(), onEvent = () => {}) {
   const [seconds, why] = RUNS.has(name) ? [RUN_MAX_MINUTES * 60, `Stopped after ${RUN_MAX_MINUTES} minutes. Use the command line for longer runs.`]

@@ -9,7 +9,7 @@ import {showGallery} from './gallery.js';
 import {modelNotice, pack} from './link.js';
 import {EXTENSION, editedName, resolve} from './origin.js';
 import {download} from './results.js';
-import {file, isEdited, leave, load, opened, restorable, settled, submitField, switchTo} from './scenario.js';
+import {file, isEdited, leave, load, opened, reset, restore, settled, submitField} from './scenario.js';
 import {clearView, currentView, openView, showStaleness, steps} from './view.js';
 
 $('place').textContent = place;
@@ -67,15 +67,15 @@ $('file').onchange = async () => {
   $('file').value = ''; // Choosing the same file again must load it again.
 };
 
-async function showDraft(draft) {
+async function switchText(change) {
   await settled();
-  switchTo(draft);
+  change();
   showStaleness();
   recheck();
 }
 
-$('reset').onclick = () => showDraft(null);
-$('restore').onclick = () => showDraft(restorable() || null);
+$('reset').onclick = () => switchText(reset);
+$('restore').onclick = () => switchText(restore);
 
 $('save-scenario').onclick = async () => {
   await settled();
@@ -85,7 +85,7 @@ $('save-scenario').onclick = async () => {
 $('share').onclick = async () => {
   $('share').textContent = 'Copy link';
   await settled();
-  const scenario = isEdited() ? {name: editedName(opened.name), text: file().text} : {name: opened.name, text: opened.bundled ? undefined : opened.text, cell: opened.cell};
+  const scenario = isEdited() ? {name: editedName(opened.name), text: file().text} : {name: opened.name, text: opened.bundled ? undefined : opened.text, cell: opened.cell, fix: opened.fix};
   const view = currentView();
   const isDefault = !opened.introductory && !view.look && String(view.shows) === 'run';
   const address = await pack({...scenario, ...isDefault ? {} : view, model}).catch(e => notify('notice', e.message));

@@ -23,7 +23,7 @@ export function modelNotice(linked, current) {
 /** Returns a valid model identifier, or undefined. */
 const identifier = text => /^\w{1,64}$/.test(text ?? '') ? String(text) : undefined;
 
-/** Resolves to the address of {name, text, model, cell} and a view of view.js. `text` is omitted for a bundled scenario. */
+/** Resolves to the address of {name, text, model, cell, fix} and a view of view.js. `text` is omitted for a bundled scenario. */
 export async function pack(link) {
   if (link.text === undefined && !link.shows && !link.look) return named(link.name, link.model);
   const json = JSON.stringify(link);
@@ -48,7 +48,7 @@ export async function unpack(part) {
     json += read.value;
     if (json.length > LENGTH_MAX) throw new Error('too long');
   }
-  const {name, text, overrides, look, shows, until, alternative, cell, model} = JSON.parse(json);
+  const {name, text, overrides, look, shows, until, alternative, cell, fix, model} = JSON.parse(json);
   if (String(text).split('\n').length > LINES_MAX) throw new Error('too long');
   return {
     name: String(name),
@@ -60,5 +60,6 @@ export async function unpack(part) {
     until: until?.toString(),
     alternative: alternative?.toString(),
     cell: cell?.toString().slice(0, 400),
+    fix: fix?.toString().slice(0, 2000),
   };
 }

@@ -1,4 +1,4 @@
-// Finds the scenario that an address opens: {name, group, question, path, text, file, origin, bundled, cell}.
+// Finds the scenario that an address opens: {name, group, question, path, text, file, origin, bundled, cell, fix}.
 // `text` is for the editor. `file` is what runs while that is unedited, and can also have a line for editors on a disk.
 import {course} from './course.js';
 import {ask} from './engine.js';
@@ -26,6 +26,6 @@ export async function resolve(origin, gallery) {
   const overridden = link.overrides.length ? await ask('override', {path, text: given, overrides: link.overrides}).catch(e => ({problem: e.message})) : {};
   // A text area turns every line break into \n, which must not count as an edit.
   const text = (overridden.text ?? given).replace(/\r\n?/g, '\n');
-  const scenario = {name, group: isFile ? 'File' : 'From a link', question: questionOf(text) ?? name, path, text, file: text, origin, cell: link.cell};
+  const scenario = {name, group: isFile ? 'File' : 'From a link', question: questionOf(text) ?? name, path, text, file: text, origin, cell: link.cell, fix: link.fix};
   return {...link, scenario, problem: overridden.problem};
 }

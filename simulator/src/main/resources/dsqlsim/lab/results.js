@@ -5,11 +5,33 @@ import {$, make} from './dom.js';
 const RANGES_OPTION = /(use|them with) (--ranges|(&#39;|')run --ranges\3)/g;
 
 /** A report quotes its `scenarios`, so it stays as it is if one of them has those words, or an escape that could spell them. */
-const withButtons = (report, scenarios) =>
-  scenarios.some(({path, text}) => /--ranges|\\/.test(path + text)) ? report : report.replace(RANGES_OPTION, '$1 “Estimate RTO range”');
+export const withButtons = (report, scenarios) => scenarios.some(({path, text}) => /--ranges|--until|\\/.test(path + text)) ? report
+  : report.replace(RANGES_OPTION, '$1 “Estimate RTO range”').replaceAll('--until end adds', 'Assess with “all stages” adds');
+
+/** A run that ends within this time shows no preliminary outcome, so that the page does not flicker. */
+const PRELIMINARY_AFTER_MS = 300;
+
+/** Returns a watcher for work.js. It shows the outcome of the stated runs, without a verdict, and counts the further seeds. */
+export function preliminary() {
+  let timer;
+  return {
+    event({first, seeds}) {
+      $('progress').removeAttribute('value');
+      $('seeds').textContent = seeds ? `Further seeds are testing whether this was luck: ${seeds} seeds so far.` : '';
+      if (!first) return;
+      $('state').textContent = 'The scenario has run. Further runs are testing its result.';
+      $('first').textContent = first;
+      timer = setTimeout(() => $('preliminary').hidden = false, PRELIMINARY_AFTER_MS);
+    },
+    stop() {
+      clearTimeout(timer);
+      $('preliminary').hidden = true;
+    },
+  };
+}
 
 export function showRun({name, status, answer, report, sure, cause, request}, ranged) {
-  $('waiting').hidden = $('compared').hidden = true;
+  $('waiting').hidden = true;
   $('answered').hidden = false;
   $('ranges').hidden = ranged || !(sure || cause.length || report.match(RANGES_OPTION));
   $('gist').textContent = withButtons(`${status.text}. ${answer}`, [request]); // Screen readers do not announce a new frame.
@@ -37,7 +59,7 @@ export function showComparison({name, report, request}) {
 
 /** Removes all results, as when another scenario is opened. */
 export function clearResults() {
-  $('answered').hidden = $('designs').hidden = true;
+  $('answered').hidden = $('compared').hidden = $('designs').hidden = true;
   $('waiting').hidden = false;
   $('gist').textContent = '';
 }

@@ -223,7 +223,7 @@ function textsOf({happened}) {
     const [, what = text, to] = /^Sent: (.*) \(to (.*)\)\.$/.exec(text) ?? [];
     receivers.set(what, to && [...receivers.get(what) ?? [], to]);
   }
-  return [...receivers].map(([what, to]) => to ? `${what} (to ${to.join(', ')}).` : what);
+  return [...receivers].map(([what, to]) => to ? `${what} (to ${[...new Set(to)].join(', ')}).` : what);
 }
 
 function since(seconds) {

@@ -2,7 +2,7 @@
 import {Assessment} from './assessment.js';
 import {showLesson} from './course.js';
 import {$} from './dom.js';
-import {clearResults, markStale, revealRun, showComparison, showDifferences, showRun} from './results.js';
+import {clearResults, markStale, preliminary, revealRun, showComparison, showDifferences, showRun} from './results.js';
 import {editor, file, opened, submitField} from './scenario.js';
 import {clearSliders, showSliders} from './sliders.js';
 import {Steps} from './steps.js';
@@ -11,7 +11,7 @@ import {cancel, finish, work} from './work.js';
 const assessment = new Assessment();
 export const steps = new Steps();
 
-/** The requests of the displayed results: {run, compare, assess}. That of a run can be `ranged`. */
+/** The requests of the displayed results: {run, compare, assess}. That of a run can be `ranged`, and has the `previous` file that ran. */
 let shown = {};
 
 const isCurrent = request => request?.text === file().text;
@@ -27,15 +27,20 @@ function record(name, request) {
 }
 
 async function run(ranged = false, unasked = false) {
-  const previous = shown.run;
-  const result = await work(ranged ? 'ranges' : 'run', {}, {unasked: unasked && !ranged});
+  const watcher = preliminary();
+  const result = await work(ranged ? 'ranges' : 'run', {}, {unasked: unasked && !ranged, watcher});
   if (!result) return false;
+  watcher.stop();
+  const last = shown.run;
+  const isRepeated = last?.text === result.request.text;
+  const previous = isRepeated ? last.previous : last && {path: last.path, text: last.text};
+  if (!isRepeated) $('compared').hidden = true;
   showRun(result, ranged);
   showSliders(result);
-  record('run', {...result.request, ranged});
+  record('run', {...result.request, ranged, previous});
   if (opened.step) showLesson(opened.step, result.metrics); // The answer stands beside the Run button.
   else if (!unasked) revealRun();
-  const differences = previous && previous.text !== result.request.text && await work('diff', {...result.request, previous});
+  const differences = previous && $('compared').hidden && await work('diff', {...result.request, previous});
   if (differences) showDifferences(differences, result.name);
   return true;
 }

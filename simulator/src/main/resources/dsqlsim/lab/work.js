@@ -59,8 +59,11 @@ export async function work(name, options = {}, {unasked = false, watcher} = {}) 
       showsErrors = true;
       return;
     }
-    watcher?.begin(request);
-    const answer = await ask(name, request, share => $('progress').value = share, own, watcher?.event);
+    watcher?.begin?.(request);
+    const progress = share => {
+      if (share !== own.share) $('progress').value = own.share = share; // The server repeats its last share.
+    };
+    const answer = await ask(name, request, progress, own, watcher?.event);
     if (own !== running) return;
     own.watcher = null;
     finish('Done.');

@@ -173,6 +173,10 @@ public final class EditSequences {
 
     private Version current;
     private int currentStoredAt;
+
+    /** The key in {@link #left} of the draft that this tab has reset and not yet restored; otherwise null. */
+    private Integer resetAt;
+
     private String steppedText;
     private int counter;
 
@@ -296,12 +300,14 @@ public final class EditSequences {
             case RESET -> {
                 browser.until("!$('reset').hidden");
                 left.put(currentStoredAt, current);
+                resetAt = currentStoredAt;
                 show(original, () -> click("reset"));
             }
             case RESTORE -> {
                 element("scenario").click();
                 browser.until("$('reset').hidden && !$('restore').hidden");
-                currentStoredAt = left.lastKey();
+                currentStoredAt = resetAt != null ? resetAt : left.lastKey();
+                resetAt = null;
                 show(left.remove(currentStoredAt), () -> click("restore"));
             }
             case STEP -> findStep();

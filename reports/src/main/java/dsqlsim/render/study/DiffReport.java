@@ -43,6 +43,8 @@ public final class DiffReport {
     /** The metrics that mix the periods around a fault: availability, and the statistics of a latency. */
     private static final Pattern MIXED = Pattern.compile("(availability|[^( ]*\\.(p\\d|mean|max)).*");
 
+    private static final Pattern ABORT_COUNT = Pattern.compile("(aborted\\.|aborts-on).*");
+
     private final Diff diff;
     private final DiffOutcome outcome;
     private final Map<String, StudySummary> summaries = new TreeMap<>();
@@ -136,6 +138,13 @@ public final class DiffReport {
                             .count(),
                     outcome.downtime());
         }
+        // Fewer transactions can abort during an outage, so the run with more downtime gets no credit for that count.
+        List<ChangeKind> ofDowntime = judged.stream()
+                .filter(each -> each.decisive() && (each.name().equals("rto") || each.equals(outcome.downtime())))
+                .map(JudgedChange::change)
+                .toList();
+        judged.removeIf(each -> ABORT_COUNT.matcher(each.name()).matches()
+                && ofDowntime.stream().anyMatch(kind -> kind != each.change()));
         return judged;
     }
 
@@ -499,6 +508,10 @@ public final class DiffReport {
         return switch (open < 0 ? name : name.substring(0, open)) {
             case "gave-up" -> "failed requests" + clients;
             case "unknown" -> "commits with unknown outcome" + clients;
+            case "aborted.occ" -> "conflict aborts" + clients;
+            case "aborted.deadlock" -> "deadlock aborts" + clients;
+            case "failover-gap" -> "pause of commits for a new leader" + clients;
+            case "leader-gap" -> "time without a leader" + clients;
             default -> name;
         };
     }

@@ -2,6 +2,7 @@ package dsqlsim.lab.browser;
 
 import dsqlsim.lab.LabAssessment;
 import dsqlsim.lab.LabEngine;
+import dsqlsim.lab.RunListener;
 import dsqlsim.parallel.Tasks;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.parse.ScenarioReader;
@@ -43,15 +44,15 @@ public final class WorkerCalls {
     }
 
     @JSExport
-    public static String run(String path, String text, ProgressCallback progress)
+    public static String run(String path, String text, ProgressCallback progress, EventCallback events)
             throws InvalidScenario, InterruptedException {
-        return LabEngine.run(path, text, Tasks.IN_TURN, progress::tell);
+        return LabEngine.run(path, text, Tasks.IN_TURN, listener(progress, events));
     }
 
     @JSExport
-    public static String ranges(String path, String text, ProgressCallback progress)
+    public static String ranges(String path, String text, ProgressCallback progress, EventCallback events)
             throws InvalidScenario, InterruptedException {
-        return LabEngine.ranges(path, text, Tasks.IN_TURN, progress::tell);
+        return LabEngine.ranges(path, text, Tasks.IN_TURN, listener(progress, events));
     }
 
     @JSExport
@@ -123,6 +124,20 @@ public final class WorkerCalls {
     @JSExport
     public static String regions() {
         return LabEngine.regions();
+    }
+
+    private static RunListener listener(ProgressCallback progress, EventCallback events) {
+        return new RunListener() {
+            @Override
+            public void accept(double share) {
+                progress.tell(share);
+            }
+
+            @Override
+            public void event(String json) {
+                events.send(json);
+            }
+        };
     }
 
     private static List<String> list(JSArrayReader<JSString> texts) {
