@@ -104,8 +104,8 @@ public final class InitCommand implements Callable<Integer> {
         String quoted = Terminal.safe(Reproduction.quoted(target.toString()));
         Output out = new Output(spec);
         out.line("Replace the values marked EXAMPLE. Then simulate its failure, or assess every zone and region:");
-        out.line("  dsqlsim run " + quoted);
-        out.line("  dsqlsim assess " + quoted + " --only zone,region --until matrix");
+        out.line("  " + Terminal.command() + " run " + quoted);
+        out.line("  " + Terminal.command() + " assess " + quoted + " --only zone,region --until matrix");
         return 0;
     }
 
@@ -127,8 +127,8 @@ public final class InitCommand implements Callable<Integer> {
         try {
             return InputFiles.scenarioText(name).content().replaceFirst("\\$schema=\\S+", "\\$schema=" + SCHEMA);
         } catch (InvalidScenario e) {
-            throw InputFiles.problem(
-                    name, e.problems().getFirst().message() + " For a new scenario, run 'dsqlsim init FILE.yaml'.");
+            String sentence = e.problems().getFirst().message().replaceFirst("(?<![.?])$", ".");
+            throw InputFiles.problem(name, sentence + " For a new scenario, run 'dsqlsim init FILE.yaml'.");
         }
     }
 

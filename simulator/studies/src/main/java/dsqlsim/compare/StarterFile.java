@@ -63,7 +63,8 @@ public record StarterFile(
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i);
             if (!RegionSet.hasDsql(name)) {
-                return Optional.of(AwsRegion.meant(regions.get(i).strip())
+                return Optional.of(AwsRegion.meant(name)
+                        .or(() -> AwsRegion.at(name).map(AwsRegion::name))
                         .map(meant -> "unknown region " + UserText.quoted(name) + "; did you mean '" + meant + "'?")
                         .orElse("Aurora DSQL is not available in " + UserText.quoted(name)
                                 + "; 'dsqlsim regions' lists its regions"));
