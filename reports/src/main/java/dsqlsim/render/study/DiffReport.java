@@ -43,6 +43,7 @@ public final class DiffReport {
     /** The metrics that mix the periods around a fault: availability, and the statistics of a latency. */
     private static final Pattern MIXED = Pattern.compile("(availability|[^( ]*\\.(p\\d|mean|max)).*");
 
+    private static final List<String> SERVICE = List.of("rto", "throughput");
     private static final Pattern ABORT_COUNT = Pattern.compile("(aborted\\.|aborts-on).*");
 
     private final Diff diff;
@@ -138,13 +139,13 @@ public final class DiffReport {
                             .count(),
                     outcome.downtime());
         }
-        // Fewer transactions can abort during an outage, so the run with more downtime gets no credit for that count.
-        List<ChangeKind> ofDowntime = judged.stream()
-                .filter(each -> each.decisive() && (each.name().equals("rto") || each.equals(outcome.downtime())))
+        // An outage leaves fewer transactions that can abort, so the run that serves less gets no credit for that count.
+        List<ChangeKind> ofService = judged.stream()
+                .filter(each -> each.decisive() && (SERVICE.contains(each.name()) || each.equals(outcome.downtime())))
                 .map(JudgedChange::change)
                 .toList();
         judged.removeIf(each -> ABORT_COUNT.matcher(each.name()).matches()
-                && ofDowntime.stream().anyMatch(kind -> kind != each.change()));
+                && ofService.stream().anyMatch(kind -> kind != each.change()));
         return judged;
     }
 
