@@ -1,8 +1,8 @@
 // Keeps the page for when there is no network. With one, what it gets is what is newest.
 
 const FILES = ['./', 'page.css', 'lab.css', 'lab.js', 'assessment.js', 'check.js', 'course.js', 'dom.js', 'drafts.js', 'editor.js', 'engine.js', 'file.js',
-  'gallery.js', 'language.js', 'link.js', 'origin.js', 'own.js', 'results.js', 'scenario.js', 'sliders.js', 'steps.js', 'undo.js', 'view.js', 'work.js',
-  'frame.html', 'icon.svg', 'worker.js', 'wasm-runtime.js', 'simulator.wasm'];
+  'gallery.js', 'language.js', 'link.js', 'origin.js', 'own.js', 'results.js', 'scenario.js', 'sliders.js', 'starter.js', 'steps.js', 'undo.js', 'view.js',
+  'work.js', 'frame.html', 'icon.svg', 'worker.js', 'wasm-runtime.js', 'simulator.wasm'];
 const CACHE = 'dsqlsim-laboratory';
 
 addEventListener('install', event => event.waitUntil(caches.open(CACHE).then(cache => cache.addAll(FILES)).then(() => skipWaiting())));

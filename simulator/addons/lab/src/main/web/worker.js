@@ -16,6 +16,7 @@ const calls = {
   override: (on, {path, text, overrides}) => on.override(path, text, overrides),
   set: (on, {path, text, id, value, original}) => on.set(path, text, id, value, original),
   pull: (on, {path, text, fault, nanos}) => on.pull(path, text, fault, nanos),
+  starter: (on, {regions, load, failure, rto, rpo}) => on.starter(regions, load, failure, rto, rpo),
   model: on => on.model(),
   schema: on => on.schema(),
   regions: on => on.regions(),

@@ -8,6 +8,7 @@ import dsqlsim.files.JsonFormat;
 import dsqlsim.json.JsonObject;
 import dsqlsim.lab.LabAssessment;
 import dsqlsim.lab.LabEngine;
+import dsqlsim.lab.StarterForm;
 import dsqlsim.parallel.Parallel;
 import dsqlsim.parallel.Tasks;
 import dsqlsim.run.conclude.ProgramVersion;
@@ -204,7 +205,7 @@ final class LabServer implements AutoCloseable {
                         question.path("every").asBoolean(false),
                         progress);
             case "breakpoints" -> LabEngine.breakpoints();
-            case "override" -> LabEngine.override(path, text, overrides(question));
+            case "override" -> LabEngine.override(path, text, texts(question.path("overrides")));
             case "set" ->
                 LabEngine.set(
                         path,
@@ -218,6 +219,13 @@ final class LabServer implements AutoCloseable {
                         text,
                         JsonFormat.text(question.path("fault")),
                         question.path("nanos").asDouble(0));
+            case "starter" ->
+                StarterForm.submit(
+                        texts(question.path("regions")),
+                        JsonFormat.text(question.path("load")),
+                        JsonFormat.text(question.path("failure")),
+                        JsonFormat.text(question.path("rto")),
+                        JsonFormat.text(question.path("rpo")));
             case "model" -> LabEngine.model();
             case "schema" -> LabEngine.schema();
             case "regions" -> LabEngine.regions();
@@ -225,8 +233,8 @@ final class LabServer implements AutoCloseable {
         };
     }
 
-    private static List<String> overrides(JsonNode question) {
-        return question.path("overrides").valueStream().map(JsonFormat::text).toList();
+    private static List<String> texts(JsonNode list) {
+        return list.valueStream().map(JsonFormat::text).toList();
     }
 
     private static Scenario scenario(JsonNode question) throws InvalidScenario {

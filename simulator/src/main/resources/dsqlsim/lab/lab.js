@@ -10,11 +10,12 @@ import {modelNotice, pack} from './link.js';
 import {EXTENSION, editedName, resolve} from './origin.js';
 import {download} from './results.js';
 import {file, isEdited, leave, load, opened, reset, restore, settled, submitField} from './scenario.js';
+import {showStarter} from './starter.js';
 import {clearView, currentView, openView, showStaleness, steps} from './view.js';
 
 $('place').textContent = place;
 prepare();
-const [gallery, {model}, breakpoints] = await Promise.all([ask('gallery'), ask('model'), ask('breakpoints')]).catch(e => {
+const [gallery, {model}, breakpoints, regions] = await Promise.all(['gallery', 'model', 'breakpoints', 'regions'].map(name => ask(name))).catch(e => {
   $('main').replaceChildren(make('p', e.message));
   throw e;
 });
@@ -25,6 +26,10 @@ for (const each of gallery) {
 showGallery(gallery, model);
 $('breakpoint').replaceChildren(...breakpoints.map(each => new Option(each.words, each.name)));
 $('assess-shop').href = await pack({name: 'shop', shows: ['assess'], model});
+
+/** The address that the form has just opened. The user has asked for its run, so that has no short time limit. */
+let submitted = null;
+showStarter(regions, async text => location.hash = submitted = await pack({name: 'my-system.yaml', text, model}));
 
 /** Opens the scenario or draft in the address. Without one, shows the start page. */
 async function onAddress() {
@@ -51,6 +56,11 @@ async function onAddress() {
   notify('model', !draft && (!opened.introductory || address.startsWith('#~')) && modelNotice(link.model, model));
   recheck();
   if (draft) return openView({});
+  if (address === submitted) {
+    submitted = null;
+    $('run').focus();
+    return $('run').click();
+  }
   if (link.problem) return notify('notice', `The scenario is shown without the link's overrides (${link.overrides.join(', ').slice(0, 400)}): ${link.problem}`);
   return opened.breakpoint && !link.look && !link.shows ? steps.start(opened.breakpoint) : openView(link);
 }

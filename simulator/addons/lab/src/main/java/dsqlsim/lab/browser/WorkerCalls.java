@@ -3,6 +3,7 @@ package dsqlsim.lab.browser;
 import dsqlsim.lab.LabAssessment;
 import dsqlsim.lab.LabEngine;
 import dsqlsim.lab.RunListener;
+import dsqlsim.lab.StarterForm;
 import dsqlsim.parallel.Tasks;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.parse.ScenarioReader;
@@ -109,6 +110,11 @@ public final class WorkerCalls {
     @JSExport
     public static String pull(String path, String text, String fault, double nanos) {
         return LabEngine.pull(path, text, fault, nanos);
+    }
+
+    @JSExport
+    public static String starter(JSArrayReader<JSString> regions, String load, String failure, String rto, String rpo) {
+        return StarterForm.submit(list(regions), load, failure, rto, rpo);
     }
 
     @JSExport
