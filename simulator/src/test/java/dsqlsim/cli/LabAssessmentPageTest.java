@@ -59,6 +59,10 @@ class LabAssessmentPageTest {
             assertThat(cell("instance", 1).getText()).startsWith("FAIL");
             assertThat(driver.findElement(By.cssSelector("#options article")).getText())
                     .contains("reader");
+            assertThat(element("assessment-answer").getText())
+                    .contains("all stages")
+                    .doesNotContain("--until");
+            String corrected = driver.findElement(By.partialLinkText("corrected")).getDomProperty("href");
 
             String finished = element("assessment").getText();
             driver.executeScript("""
@@ -73,6 +77,11 @@ class LabAssessmentPageTest {
             driver.get(cell("instance", 1).getDomProperty("href"));
             browser.until("!$('cell').hidden");
             assertThat(element("question").getText()).startsWith("What happens in this failure? Server lost (");
+
+            driver.get(corrected);
+            browser.until("!$('fix').hidden && !$('assessment').hidden");
+            assertThat(element("fix").getText()).contains("reader");
+            assertThat(element("answered").isDisplayed()).isFalse();
         }
     }
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.interactions.Actions;
 
@@ -71,12 +72,14 @@ class LabEditsPageTest {
     }
 
     @Test
+    @Tag("long")
     @Searched(SearchArea.BROWSER)
     void theRunTheLinkAndTheFileAgreeAfterAnySequence(@TempDir Path folder) throws Exception {
         EditSequences.check(browser, server.address().toString(), folder, Campaign.firstSeed() + 1L);
     }
 
     @Test
+    @Tag("long")
     void aLinkWithOverridesOpensWithThemInItsText() {
         startPage();
         follow("{overrides: ['journal.persist=3ms', 'faults+={at: 300ms, zone-outage: us-east-1a}'], shows: []}");
@@ -90,6 +93,7 @@ class LabEditsPageTest {
     }
 
     @Test
+    @Tag("long")
     void aRunThatALinkToAFileStartsHasATimeLimit() {
         startPage();
         driver.executeScript(
@@ -101,6 +105,7 @@ class LabEditsPageTest {
     }
 
     @Test
+    @Tag("long")
     void aLinkOpensAnAssessmentAndARunAsksBeforeEndingIt() {
         startPage();
         driver.executeScript(HOLD + "window.confirm = text => !(window.asked = text)");
@@ -121,6 +126,7 @@ class LabEditsPageTest {
     }
 
     @Test
+    @Tag("long")
     void aRefusedDraftIsReportedAndStaysUntilItIsDiscarded() {
         startPage();
         follow("{shows: []}");
@@ -140,6 +146,7 @@ class LabEditsPageTest {
     }
 
     @Test
+    @Tag("long")
     void anUnstoredDraftIsStoredWhenThereIsRoomAndKeepsTheVersionOfAnotherTab() {
         startPage();
         follow("{shows: []}");
@@ -158,6 +165,7 @@ class LabEditsPageTest {
     }
 
     @Test
+    @Tag("long")
     void aTabStoresItsTextAgainIfItsDraftWasReplaced() {
         startPage();
         follow("{shows: []}");
@@ -179,6 +187,7 @@ class LabEditsPageTest {
     }
 
     @Test
+    @Tag("long")
     void theMarkOfAClosedTabAddsOneDraftAndLosesNone() {
         startPage();
         follow("{shows: []}");
@@ -197,6 +206,7 @@ class LabEditsPageTest {
     }
 
     @Test
+    @Tag("long")
     void theStatusAndTheHintFollowTheText() {
         startPage();
         driver.executeScript(HOLD);
@@ -215,6 +225,7 @@ class LabEditsPageTest {
     }
 
     @Test
+    @Tag("long")
     void aCompletionEndsWhenTheCursorLeavesItsWord() {
         startPage();
         follow("{shows: []}");
@@ -227,6 +238,7 @@ class LabEditsPageTest {
     }
 
     @Test
+    @Tag("long")
     void aValueThatIsBeingTypedStaysWithItsScenario() {
         startPage();
         follow("{name: 'first.yaml', shows: []}");
@@ -239,6 +251,7 @@ class LabEditsPageTest {
     }
 
     @Test
+    @Tag("long")
     void theBrowserAsksBeforeClosingUntilAnEditIsStored() {
         startPage();
         follow("{}");
@@ -251,6 +264,7 @@ class LabEditsPageTest {
     }
 
     @Test
+    @Tag("long")
     void aTypedValueMovesNothingWhileAButtonIsHeld() {
         startPage();
         follow("{}");
@@ -267,6 +281,7 @@ class LabEditsPageTest {
     }
 
     @Test
+    @Tag("long")
     void aButtonAfterATypedValueUsesItOrShowsWhyNot() {
         startPage();
         follow("{}");
@@ -288,6 +303,7 @@ class LabEditsPageTest {
     }
 
     @Test
+    @Tag("long")
     void aReportKeepsTheWordsOfItsScenario() {
         startPage();
         follow("{text: text + 'question: Should we use --ranges?'}");
@@ -295,6 +311,7 @@ class LabEditsPageTest {
     }
 
     @Test
+    @Tag("long")
     void allEventsKeepTheElapsedTimeAndASearchCanStartAgain() {
         startPage();
         follow("{shows: []}");
@@ -307,6 +324,7 @@ class LabEditsPageTest {
     }
 
     @Test
+    @Tag("long")
     void aStoppedServerIsNamed() throws IOException {
         try (LabServer own = new LabServer(0, new PrintWriter(Writer.nullWriter()))) {
             driver.get(own.address().toString());
@@ -320,6 +338,7 @@ class LabEditsPageTest {
     }
 
     @Test
+    @Tag("long")
     void aReportNamesTheButtonInsteadOfTheOption() {
         startPage();
         String text = OneSeed.scenario("""
@@ -336,6 +355,118 @@ class LabEditsPageTest {
                 .doesNotContain("--ranges");
         assertThat(element("ranges").isDisplayed()).isTrue();
         assertThat(element("cell").getText()).contains("cell: UNKNOWN, 11.4 s");
+    }
+
+    /** The typo is in the setting itself, so only the corrected text has its value. */
+    @Test
+    void anEmptiedFieldReturnsToTheSettingOfACorrectedFile() {
+        startPage();
+        follow("{text: text + 'settings:\\n  journal.persit: 6ms\\n', shows: []}");
+        String corrected = text().replace("persit", "persist");
+        driver.executeScript(
+                "arguments[0].value = arguments[1]; arguments[0].dispatchEvent(new Event('input'))",
+                element("scenario"),
+                corrected);
+        element("run").click();
+        typeValue("2ms" + Keys.ENTER);
+        browser.until("$('scenario').value.includes('2ms')");
+
+        driver.navigate().refresh();
+        typeValue("" + Keys.DELETE + Keys.ENTER);
+        browser.until("!$('scenario').value.includes('2ms')");
+        assertThat(text()).isEqualTo(corrected);
+    }
+
+    @Test
+    void twoTabsAreToldOfASplitAndEachRestoresItsOwnEdits() {
+        startPage();
+        follow("{shows: []}");
+        element("scenario").sendKeys("# first");
+        String first = driver.getWindowHandle();
+        String address = driver.getCurrentUrl();
+        driver.switchTo().newWindow(WindowType.TAB).get(address);
+        browser.until("$('scenario').value");
+        assertThat(element("split").isDisplayed()).isFalse();
+        element("scenario").sendKeys(" second");
+        assertThat(element("split").isDisplayed()).isTrue();
+        driver.close();
+
+        driver.switchTo().window(first);
+        browser.until("!$('split').hidden && !$('reset').hidden");
+        element("reset").click();
+        browser.until("!$('restore').hidden");
+        element("restore").click();
+        browser.until("$('restore').hidden");
+        assertThat(text()).isEqualTo(TEXT + "# first");
+        assertThat(stored()).contains("# first second");
+    }
+
+    /** The server's real events arrive, but its answer waits until the test calls {@code release()}. */
+    @Test
+    @Tag("long")
+    void furtherSeedsAreCountedBelowThePreliminaryOutcome() {
+        startPage();
+        driver.executeScript("""
+                const send = fetch;
+                const released = new Promise(resolve => window.release = resolve);
+                window.fetch = async (url, options) => {
+                  if (url !== 'api/run') return send(url, options);
+                  const lines = (await (await send(url, options)).text()).split(/^/m);
+                  return new Response(new ReadableStream({async pull(stream) {
+                    if (lines.length === 1) await released;
+                    stream.enqueue(new TextEncoder().encode(lines.shift() ?? ''));
+                  }}, {highWaterMark: 0}));
+                };
+                """);
+        follow("{text: text + 'expect: [latency.commit.p99 < 1s]'}");
+        browser.until("!$('preliminary').hidden && /\\d\\d seeds so far/.test($('seeds').textContent)");
+        assertThat(element("preliminary").getText())
+                .contains("transactions succeeded")
+                .doesNotContain("PASS");
+        assertThat(element("progress").getDomAttribute("value")).isNull();
+        driver.executeScript("release()");
+        browser.until("$('cancel').hidden");
+        assertThat(element("preliminary").isDisplayed()).isFalse();
+    }
+
+    @Test
+    @Tag("long")
+    void aSecondRunOfTheSameTextKeepsTheComparison() {
+        startPage();
+        follow("{}");
+        typeValue("9ms" + Keys.ENTER);
+        browser.until("!$('compared').hidden");
+        String difference = element("difference").getText();
+
+        driver.executeScript("document.getElementById('state').textContent = ''");
+        element("run").click();
+        browser.until("$('state').textContent === 'Done.'");
+        assertThat(element("difference").getText()).isNotEmpty().isEqualTo(difference);
+    }
+
+    @Test
+    @Tag("long")
+    void completionOffersTheZonesOfTheListedRegions() {
+        startPage();
+        follow("{text: text.replace('[us-east-1]', '{eu-west-1: {zones: 2}, eu-west-2: {}}, witness: eu-west-3'), shows: []}");
+        element("scenario").sendKeys("faults: [{at: 1s, zone-outage: ");
+        browser.until("$('explained').textContent");
+        element("scenario").sendKeys(Keys.chord(Keys.CONTROL, Keys.SPACE));
+        assertThat(driver.findElements(By.cssSelector("#suggestions li")))
+                .extracting(each -> each.getDomProperty("textContent").substring(0, 10))
+                .containsExactly("eu-west-1a", "eu-west-1b", "eu-west-2a", "eu-west-2b", "eu-west-2c");
+    }
+
+    @Test
+    @Tag("long")
+    void aStepNamesEachReceiverOnce() {
+        startPage();
+        follow("{text: text.replace('writes: 1', 'reads: 4, writes: 1, statements: 1'), shows: []}");
+        element("step").click();
+        momentAfter("find");
+        assertThat(element("all-steps").getDomProperty("textContent"))
+                .contains("(to storage")
+                .doesNotContainPattern("(storage-[\\w.-]+), \\1");
     }
 
     /** Types into a parameter's field, without submitting the value. */

@@ -2,6 +2,7 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.lab.OneSeedPages;
 import dsqlsim.report.Browser;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,6 +44,7 @@ class LabPageTest {
     @BeforeAll
     static void start() throws IOException {
         browser = Browser.start();
+        OneSeedPages.in(browser);
         driver = browser.driver;
         server = new LabServer(0, new PrintWriter(Writer.nullWriter()));
     }
@@ -165,6 +167,7 @@ class LabPageTest {
     }
 
     @Test
+    @Tag("long")
     void aRunIsWalkedThroughAndAPlugPulled() throws IOException {
         open("#own");
         until("document.getElementById('scenario').value");
@@ -210,6 +213,7 @@ class LabPageTest {
     }
 
     @Test
+    @Tag("long")
     void aMistakeIsMarkedWhereItIs() {
         open(WITHOUT_RUN);
         until("document.getElementById('scenario').value");
@@ -225,6 +229,7 @@ class LabPageTest {
     }
 
     @Test
+    @Tag("long")
     void theLanguageIsOfferedAndExplained() {
         open(WITHOUT_RUN);
         until("document.getElementById('scenario').value");
@@ -245,6 +250,7 @@ class LabPageTest {
 
     /** Wherever a field stands in a bundled scenario, the page finds it in the schema. */
     @Test
+    @Tag("long")
     void everyFieldOfEveryScenarioIsFound() {
         open("");
         Object unknown = driver.executeAsyncScript("""
@@ -334,6 +340,7 @@ class LabPageTest {
 
     /** Reports have scripts; in a frame with rights, which another site could make, they would have this page's. */
     @Test
+    @Tag("long")
     void aReportIsShownOnlyWhereItHasNoRights() {
         open("frame.html");
         driver.executeScript("postMessage('<title>written</title>', '*')");
@@ -360,6 +367,7 @@ class LabPageTest {
     }
 
     @Test
+    @Tag("long")
     void aDamagedLinkIsSaidToBeOne() {
         for (String damaged : List.of("#~7VbBbtNAE", "#no-such-question")) {
             open(damaged);
@@ -372,6 +380,7 @@ class LabPageTest {
     }
 
     @Test
+    @Tag("long")
     void theLinkToTheContentStaysWhereOneIs() {
         open(WITHOUT_RUN);
         until("document.getElementById('scenario').value");

@@ -2,6 +2,7 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.lab.OneSeedPages;
 import dsqlsim.report.Browser;
 import dsqlsim.run.conclude.ModelId;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import org.openqa.selenium.chrome.ChromeDriver;
 
 /** The web UI's verdict, sliders, search, drafts and model warning, in a real browser. */
 @Tag("external")
+@Tag("long")
 class LabResultPageTest {
     private static LabServer server;
     private static Browser browser;
@@ -31,6 +33,7 @@ class LabResultPageTest {
     @BeforeAll
     static void start() throws IOException {
         browser = Browser.start();
+        OneSeedPages.in(browser);
         driver = browser.driver;
         server = new LabServer(0, new PrintWriter(Writer.nullWriter()));
     }
@@ -112,6 +115,9 @@ class LabResultPageTest {
         assertThat(found("RDS MySQL")).contains("Manual failover").doesNotContain("Region loss");
         assertThat(found("Aurora Global DB")).contains("Manual failover").doesNotContain("Region loss");
         assertThat(found("dynamodb")).contains("lww-clock-skew");
+        for (String words : List.of("two-region zone", "two region AZ", "multi-region AZ loss")) {
+            assertThat(found(words)).contains("multi-region-zone-outage").doesNotContain("Zone loss");
+        }
         for (String words : List.of("AZ loss", "zone outage", "availability zone failure")) {
             assertThat(found(words)).startsWith("Zone loss").doesNotContain("Region loss");
         }

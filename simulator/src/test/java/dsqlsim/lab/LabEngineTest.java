@@ -234,6 +234,29 @@ class LabEngineTest {
     }
 
     @Test
+    void aSettingIsNotRestoredFromAnInvalidText() {
+        String text = TEXT + "settings: {journal.persist: 2ms}\n";
+        assertThat(LabEngine.set("a.yaml", text, "journal.persist", "", text + "x: 1\n"))
+                .startsWith("{\"problem\":");
+    }
+
+    @Test
+    void anOutageIsNotBetterForItsFewerAborts() throws InvalidScenario, InterruptedException {
+        String hot = TEXT.replace("writes: 1}]", "writes: 1, work: 50ms}], keys: {space: 1}, timeout: 1s");
+        Scenario contended = ScenarioReader.read("a.yaml", hot, List.of());
+        Scenario down = ScenarioReader.read("a.yaml", hot, List.of("faults+={at: 2s, region-outage: us-east-1}"));
+        Scenario calm = ScenarioReader.read("a.yaml", hot, List.of("workload.w.keys.space=1000"));
+
+        JsonNode outage = read(LabEngine.diff(contended, down, share -> {}));
+        assertThat(outage.get("answer").asString())
+                .startsWith("Run b is worse in ")
+                .doesNotContain("better in");
+        assertThat(outage.get("report").asString()).contains("conflict aborts").doesNotContain("aborted.occ");
+        assertThat(read(LabEngine.diff(contended, calm, share -> {})).get("answer").asString())
+                .startsWith("Run b is better in ");
+    }
+
+    @Test
     void aMisspelledArrivalRateIsAnUnknownField() {
         assertThat(LabEngine.check("a.yaml", TEXT.replace("arrivals", "arivals"), TEXT))
                 .contains("unknown field 'arivals'; did you mean 'arrivals'?");
