@@ -4,7 +4,7 @@ import dsqlsim.report.Browser;
 import dsqlsim.testing.OneSeed;
 import java.util.Map;
 
-/** States {@link OneSeed} for the runs that the web UI requests, so that its bundled scenarios need no further seeds. */
+/** States {@link OneSeed} for the runs that the web UI requests, so that they need no further seeds. */
 public final class OneSeedPages {
     /** Changes only the requests for scenarios that have limits and no number of runs. The editor keeps its text. */
     private static final String SCRIPT = """

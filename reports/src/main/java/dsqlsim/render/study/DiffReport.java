@@ -139,7 +139,7 @@ public final class DiffReport {
                             .count(),
                     outcome.downtime());
         }
-        // An outage leaves fewer transactions that can abort, so the run that serves less gets no credit for that count.
+        // An outage leaves fewer transactions to abort, so the run that serves less gets no credit for that count.
         List<ChangeKind> ofService = judged.stream()
                 .filter(each -> each.decisive() && (SERVICE.contains(each.name()) || each.equals(outcome.downtime())))
                 .map(JudgedChange::change)

@@ -53,7 +53,7 @@ public enum StarterFailure {
         return fault;
     }
 
-    /** Returns the types of disruption that get an objective: those that {@code init} proposes to assess, and this failure's. */
+    /** Returns the types of disruption that get an objective: zone, region, and that of this failure. */
     List<String> objectives() {
         return switch (this) {
             case ZONE, REGION, PARTITION -> List.of("zone", "region");

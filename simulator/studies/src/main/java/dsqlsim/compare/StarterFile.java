@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A first scenario for {@code init} and the web UI's form: the system of a {@link DecisionFile}, with all clients in its first region,
- * and with comments. The values are the user's texts. A null value gets an example, which its comment marks.
+ * A first scenario for {@code init} and the web UI's form: the system of a {@link DecisionFile}, with all clients
+ * in its first region, and with comments. The values are the user's texts. A null value gets a marked example.
  *
  * @param failure null for a lost region, or for a lost zone if there is only one region
  */
