@@ -19,7 +19,7 @@ export function preliminary() {
       $('progress').removeAttribute('value');
       $('seeds').textContent = seeds ? `Further seeds are testing whether this was luck: ${seeds} seeds so far.` : '';
       if (!first) return;
-      $('state').textContent = 'The scenario has run. Further runs are testing its result.';
+      $('state').textContent = 'Testing the result.';
       $('first').textContent = first;
       timer = setTimeout(() => $('preliminary').hidden = false, PRELIMINARY_AFTER_MS);
     },
