@@ -292,17 +292,25 @@ class LabPageTest {
 
     @Test
     void theLinksOfEachReleaseOpen(@TempDir Path folder) throws IOException {
+        open("");
+        until("!$('gallery').hidden");
+        driver.executeScript("""
+                const send = fetch;
+                window.fetch = (url, options) => url === 'api/run' ? new Promise(() => {}) : send(url, options);
+                """);
         for (String commit : StoredArchive.commits()) {
             Path release = StoredArchive.unpack(commit, folder.resolve(commit));
             if (!Files.exists(release.resolve("lab-link.txt"))) {
                 continue;
             }
             String link = Files.readString(release.resolve("lab-link.txt")).strip();
-            driver.get("about:blank");
-            open(link.substring(link.indexOf('#')));
-            until("document.getElementById('scenario').value");
+            driver.executeScript("location.hash = arguments[0]", link.substring(link.indexOf('#')));
+            until("!$('bench').hidden || !$('unreadable').hidden");
             assertThat(driver.findElement(By.id("scenario")).getDomProperty("value"))
                     .isEqualTo(Files.readString(release.resolve("scenario.yaml")));
+            assertThat(driver.findElement(By.id("bench")).isDisplayed()).isTrue();
+            driver.executeScript("location.hash = ''");
+            until("!$('gallery').hidden");
         }
     }
 

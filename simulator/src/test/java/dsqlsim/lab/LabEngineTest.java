@@ -67,6 +67,7 @@ class LabEngineTest {
     }
 
     @Test
+    @Tag("long")
     void aRunIsThatOfTheCommandLine(@TempDir Path folder) throws Exception {
         Path page = folder.resolve("report.html");
         String text = overridden(Library.bundled("clock-lie"), List.of("repeat=2", "duration=40s"));
@@ -122,6 +123,7 @@ class LabEngineTest {
     }
 
     @Test
+    @Tag("long")
     void anAbortHasItsReasonInWords() throws InvalidScenario, JacksonException {
         JsonNode stopped = step(Library.bundled("hot-key"), "abort", 0, "", false);
         assertThat(stopped.get("views")
@@ -133,6 +135,7 @@ class LabEngineTest {
     }
 
     @Test
+    @Tag("long")
     void aSplitIsShownByATransactionThatItRedirects() throws InvalidScenario, JacksonException {
         String text = """
                 dsqlsim: 1
@@ -149,6 +152,7 @@ class LabEngineTest {
 
     /** What has happened by then stays as it was, and what comes is another story. */
     @Test
+    @Tag("long")
     void aPlugIsPulledAtAnInstant() throws InvalidScenario, JacksonException {
         String text = Library.bundled("region-isolation");
         JsonNode before = step(text, "write", 0, "", false);
@@ -175,6 +179,7 @@ class LabEngineTest {
     }
 
     @Test
+    @Tag("long")
     void everyPlugIsAFaultOfItsScenario() throws InvalidScenario, JacksonException {
         for (String name : List.of("region-isolation", "hot-key", "aurora-zone-outage", "lww-clock-skew")) {
             String text = Library.bundled(name);
@@ -291,6 +296,7 @@ class LabEngineTest {
     }
 
     @Test
+    @Tag("long")
     void designsStandSideBySide() throws InvalidScenario, InterruptedException, JacksonException {
         JsonNode found = read(LabEngine.compare("a.yaml", TEXT, Tasks.IN_TURN, share -> {}));
         assertThat(found.get("designs").get(0).asString()).isEqualTo("dsql-single-region");
@@ -304,6 +310,7 @@ class LabEngineTest {
     }
 
     @Test
+    @Tag("long")
     void theRecoveryOfAWriterHasARange() throws InvalidScenario, InterruptedException, JacksonException {
         String text = """
                 dsqlsim: 1

@@ -22,7 +22,7 @@ class LabPlannedChangeTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void theRangeOfAnUpgradeIgnoresRunsThatRejectedIt() throws Exception {
         JsonNode run = json(LabEngine.ranges(
                 "a.yaml",
@@ -36,7 +36,7 @@ class LabPlannedChangeTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void aComparisonShowsEachFaultAndThoseWithoutEffect() throws Exception {
         JsonNode comparison = json(
                 LabEngine.compare("a.yaml", text(MAINTENANCE).replace("150s", "80s"), Parallel.on(1), share -> {}));
