@@ -1,6 +1,5 @@
 package dsqlsim.testing;
 
-import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -47,32 +46,4 @@ public final class Campaign {
         CaseRecord.saveInput(fileName, text);
         return text;
     }
-
-    // OLD-API-BEGIN
-    public static final List<String> SCENARIO_SAMPLE = FullCheck.SCENARIO_SAMPLE;
-
-    public static boolean isFull() {
-        return Boolean.getBoolean("dsqlsim.full");
-    }
-
-    public static boolean isLarge() {
-        return false;
-    }
-
-    public static int size(int sample, int full) {
-        return isFull() ? full : sample;
-    }
-
-    public static int size(int sample, int full, int large) {
-        return size(sample, full);
-    }
-
-    public static boolean includes(boolean inSample) {
-        return isFull() != inSample;
-    }
-
-    public static <T> List<T> cases(int sample, List<T> all) {
-        return all.subList(size(0, sample), size(sample, all.size()));
-    }
-    // OLD-API-END
 }
