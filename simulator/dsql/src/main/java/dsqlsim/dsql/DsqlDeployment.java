@@ -376,6 +376,7 @@ final class DsqlDeployment implements Deployment, WaitSource, Survivors, Deadlin
                 if (what == ClientRequest.BEGIN) {
                     prefetch(connection.attempt.plan, session.host);
                 }
+                layout.known.forwardsTo(session.host);
                 world.send(site(connection), session.host, new Ask(session, connection.attempt, what, statement));
             }
         }

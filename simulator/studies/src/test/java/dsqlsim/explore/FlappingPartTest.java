@@ -46,6 +46,16 @@ class FlappingPartTest {
     }
 
     @Test
+    void queryProcessorsThatKeepPausingAreDrained() throws Exception {
+        Log log = run(28, "for: 1800ms, every: 4s, count: 6, pause: {role: query-processor, zone: us-west-2a}");
+
+        assertThat(log.drained)
+                .isNotEmpty()
+                .allMatch(each -> each.startsWith("query-processor") && each.endsWith("us-west-2a"));
+        assertThat(log.unservedRegions()).as(log.counts()).isEmpty();
+    }
+
+    @Test
     void lightPacketLossDrainsNothing() throws Exception {
         assertThat(run(32, "impair: {isolate: [%s], loss: 2%%, datagrams: true}").drained)
                 .isEmpty();
@@ -57,10 +67,12 @@ class FlappingPartTest {
             200 | impair: {isolate: [%s], loss: 2%%, datagrams: true}
             30  | for: 1500ms, crash: %s
             30  | for: 4s, crash: %s
+            30  | for: 4s, pause: {role: query-processor, zone: us-west-2a}
+            40  | for: 1800ms, every: 4s, count: 8, pause: {role: query-processor, region: us-west-2}
             110 | for: 1500ms, every: 80s, count: 2, crash: %s
             """)
     @Tag("long")
-    void longLossAndIsolatedCrashesDrainNothing(int seconds, String fault) throws Exception {
+    void lossAndIsolatedOrUniformOutagesDrainNothing(int seconds, String fault) throws Exception {
         assertThat(run(seconds, fault).drained).isEmpty();
     }
 

@@ -29,6 +29,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The liveness property of DSQL. In the {@link JudgedPeriod} of one lasting fault, each zone that is not excused gets 98 % of its requests
  * served within 1.5 s. A shard has at most three elections, plus one for each crash or pause of its leader. After the fault ends, the
  * recovery bounds of {@code explore} apply.
+ *
+ * <p>The protocol keeps a suspected region while its clients are served, which causes two exceptions. If the detector kept a region, the
+ * share is not judged where chance decides on the eviction. The elections are then not judged where an eviction would harm clients.
  */
 @Tag("long")
 class LivenessTest {
@@ -66,14 +69,14 @@ class LivenessTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"crash-loop, us-east-1", "quick-crash-loop, us-east-1", "rare-stall,"})
+    @CsvSource({"crash-loop, us-east-1", "quick-crash-loop, us-east-1", "rare-stall,", "paused-hosts,"})
     void aStoredSystemIsLive(String name, String faultyRegion) throws Exception {
         assertThat(problems(stored(name), faultyRegion == null ? List.of() : List.of(faultyRegion)))
                 .isEmpty();
     }
 
     @ParameterizedTest
-    @CsvSource({"crash-loop, us-east-1", "rare-stall,"})
+    @CsvSource({"crash-loop, us-east-1", "rare-stall,", "paused-hosts,"})
     void thePropertyFailsWithoutTheDetector(String name, String faultyRegion) throws Exception {
         assertThat(problems(stored(name) + DETECTOR_OFF, faultyRegion == null ? List.of() : List.of(faultyRegion)))
                 .isNotEmpty();

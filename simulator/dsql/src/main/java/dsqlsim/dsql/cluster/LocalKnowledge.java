@@ -318,6 +318,14 @@ public final class LocalKnowledge {
         return !host.world().connects(host, leader);
     }
 
+    /** A client sends a request to a host. The endpoint forwards it, and so is the only node that notices a pause of that host. */
+    public void forwardsTo(QueryProcessor host) {
+        DsqlNode router = layout.routers[host.region];
+        if (host.paused() && router.up() && !router.paused()) {
+            router.complain(host);
+        }
+    }
+
     /** Returns true if a node's process has crashed on a running host. The reset of a connection shows that at once. */
     public boolean refusesConnections(DsqlNode node) {
         return !node.up() && !node.lostPower();

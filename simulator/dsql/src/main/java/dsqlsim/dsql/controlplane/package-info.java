@@ -19,7 +19,7 @@
  *
  * <ul>
  *   <li>From other control planes: {@code Heartbeat}, {@code Proposal}, {@code PassedOver} and {@code Decision}.
- *   <li>From query processors and leaders: {@code Complaint}.
+ *   <li>From query processors, endpoints and leaders: {@code Complaint}.
  *   <li>From query processors and storage: {@code MapLearned}.
  *   <li>From storage: {@code RestoreProgress}.
  *   <li>From the previous node of its route: {@code HealthProbe}.

@@ -25,7 +25,7 @@
  *   <li>To clients: {@code Connected} and {@code Reply}.
  *   <li>To storage: {@code Read}.
  *   <li>To adjudicators: {@code Certify}.
- *   <li>To the control plane: {@code MapLearned}, and a {@code Complaint} about a late answer.
+ *   <li>To the control plane: {@code MapLearned}, and a {@code Complaint} about a late answer or a paused host.
  *   <li>To the next node of its route: {@code HealthProbe}.
  * </ul>
  *

@@ -51,7 +51,10 @@ public final class LastingFault {
     }
 
     private String repeating(int everyMillis, String action) {
-        int forMillis = everyMillis * random.between("duty", 5, 90) / 100;
+        // An episode just below the timeout makes requests late, but does not make their clients leave.
+        int forMillis = everyMillis > 2_500 && everyMillis <= 20_000 && random.chance("below the timeout", 0.3)
+                ? random.between("for", 1_500, CLIENT_TIMEOUT_MILLIS)
+                : everyMillis * random.between("duty", 5, 90) / 100;
         JudgedPeriod period =
                 JudgedPeriod.of(FAULT_MILLIS * MILLISECOND, forMillis * MILLISECOND, everyMillis * MILLISECOND);
         long repeats = (lastTimeoutMillis(period) - FAULT_MILLIS) / everyMillis;
