@@ -30,8 +30,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  * served within 1.5 s. A shard has at most three elections, plus one for each crash or pause of its leader. After the fault ends, the
  * recovery bounds of {@code explore} apply.
  *
- * <p>The protocol keeps a suspected region while its clients are served, which causes two exceptions. If the detector kept a region, the
- * share is not judged where chance decides on the eviction. The elections are then not judged where an eviction would harm clients.
+ * <p>The protocol keeps a suspected region while its clients are served, which causes two exceptions. If the
+ * detector kept a region, the share is not judged where chance decides on the eviction. The elections are then not
+ * judged where an eviction would harm clients.
  */
 @Tag("long")
 class LivenessTest {

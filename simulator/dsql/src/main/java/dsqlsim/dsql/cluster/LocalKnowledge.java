@@ -318,7 +318,7 @@ public final class LocalKnowledge {
         return !host.world().connects(host, leader);
     }
 
-    /** A client sends a request to a host. The endpoint forwards it, and so is the only node that notices a pause of that host. */
+    /** Reports a paused host. The endpoint forwards each request to its host, so it notices a pause. */
     public void forwardsTo(QueryProcessor host) {
         DsqlNode router = layout.routers[host.region];
         if (host.paused() && router.up() && !router.paused()) {
