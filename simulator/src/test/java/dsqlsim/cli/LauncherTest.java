@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
@@ -66,7 +67,7 @@ class LauncherTest {
     @Test
     void aStubWithoutAJavaIsRefused(@TempDir Path folder) throws Exception {
         writeTool(folder, "java", "echo 'No Java runtime is present.' >&2; exit 1");
-        assertLaunch(folder, 70, "does not start");
+        assertThat(launchStub(folder, "--version", "", 70)).contains("does not start", "No Java runtime is present.");
     }
 
     @Test
@@ -86,9 +87,12 @@ class LauncherTest {
         writeTool(folder, "java", CACHING_JAVA);
         assertLaunch(folder, 0, "-XX:AOTCache=");
 
-        Path cache = Files.writeString(cacheIn(folder), "CLASSES\n");
-        assertLaunch(folder, 0, "-XX:AOTCache=");
-        assertThat(cache).hasContent("classes");
+        Path cache = cacheIn(folder);
+        for (String damaged : List.of("CLASSES\n", "")) {
+            Files.writeString(cache, damaged);
+            assertLaunch(folder, 0, "-XX:AOTCache=");
+            assertThat(cache).hasContent("classes");
+        }
 
         Files.setLastModifiedTime(Files.writeString(jar, "new"), FileTime.fromMillis(0));
         assertLaunch(folder, 0, "-XX:AOTCache=");
@@ -105,7 +109,11 @@ class LauncherTest {
                 """ + CACHING_JAVA);
         Files.writeString(folder.resolve("tools/release"), "JAVA_VERSION=\"25\"\n");
 
-        assertThat(launchStub(folder, command, "", 0)).contains("SerialGC");
+        String tuned = launchStub(folder, command, "", 0);
+        assertThat(tuned).contains("SerialGC");
+        if (command.equals("drill")) {
+            assertThat(tuned).doesNotContain("HugePages");
+        }
         assertThat(launchStub(folder, command, "-Xmx4g", 0)).contains("SerialGC");
         assertThat(launchStub(folder, command, "-XX:+UseG1GC", 0)).contains("dsqlsim.jar").doesNotContain("SerialGC");
         assertThat(launchStub(folder, command, "-Xmx4gb", 70)).contains("does not start", "refused");
