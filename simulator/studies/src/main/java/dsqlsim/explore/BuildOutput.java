@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The folders that Maven and Gradle write. Git ignores them, and a clean build deletes them. */
+/** The folders that Maven, Gradle and IDEs write. Git ignores them, and a clean build deletes them. */
 final class BuildOutput {
     private BuildOutput() {}
 
@@ -15,13 +15,14 @@ final class BuildOutput {
         Path here = working.toAbsolutePath().normalize();
         return Stream.iterate(file.toAbsolutePath().normalize(), each -> !here.startsWith(each), Path::getParent)
                 .takeWhile(each -> each.getParent() != null)
-                .anyMatch(each -> each.endsWith("build/resources")
-                        || (each.endsWith("target") && hasSibling(each, "pom.xml"))
-                        || (each.endsWith("build") && hasSibling(each, "build.gradle", "build.gradle.kts")));
+                .anyMatch(each -> each.endsWith("build/resources") || isOutputOfModule(each));
     }
 
-    private static boolean hasSibling(Path folder, String... names) {
-        return Stream.of(names).anyMatch(name -> Files.exists(folder.resolveSibling(name)));
+    /** A module of Gradle needs no build file, so its sources also identify it. */
+    private static boolean isOutputOfModule(Path folder) {
+        return Stream.of("target", "build", "out", "bin").anyMatch(folder::endsWith)
+                && Stream.of("pom.xml", "build.gradle", "build.gradle.kts", "src")
+                        .anyMatch(name -> Files.exists(folder.resolveSibling(name)));
     }
 
     /** Returns the file in {@code src/SET/resources} that is this file, or from which a build has copied it. */

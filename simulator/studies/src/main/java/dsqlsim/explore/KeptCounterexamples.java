@@ -2,6 +2,8 @@ package dsqlsim.explore;
 
 import dsqlsim.explore.KeptFailure.UnfitFailure;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.yaml.Document;
+import dsqlsim.yaml.TextInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.JarURLConnection;
@@ -41,7 +43,7 @@ public final class KeptCounterexamples {
         this.working = working;
         Path loaded = Path.of(system.source().path());
         boolean packed = resource != null && !resource.getProtocol().equals("file");
-        boolean hasFile = !packed && Files.isRegularFile(loaded);
+        boolean hasFile = resource == null ? isFileOf(system, loaded) : !packed;
         boolean copied = resource != null || BuildOutput.contains(loaded, working);
         Optional<Path> source = BuildOutput.sourceOf(loaded)
                 .or(() -> copied ? Optional.empty() : Optional.of(loaded))
@@ -59,6 +61,16 @@ public final class KeptCounterexamples {
             read(named, "");
         }
         findOrphans(working, "");
+    }
+
+    /** YAML text and bundled scenarios have a path too, and a file of that name can hold another system. */
+    private static boolean isFileOf(Scenario system, Path file) {
+        try {
+            return Files.isRegularFile(file)
+                    && TextInput.read(file, Document.LENGTH_MAX).equals(system.source().text());
+        } catch (TextInput.UnreadableText e) {
+            return false;
+        }
     }
 
     /** Returns the folder for a new counterexample. */

@@ -108,8 +108,8 @@ class KeptLayoutTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"target, pom.xml", "build, build.gradle", "build, build.gradle.kts"})
-    void aFolderIsABuildsOutputOnlyBesideItsBuildFile(String output, String buildFile) throws Exception {
+    @CsvSource({"target, pom.xml", "build, build.gradle", "build, build.gradle.kts", "out, src", "bin, pom.xml"})
+    void aFolderIsABuildsOutputOnlyInAModule(String output, String buildFile) throws Exception {
         String file = output + "/imported/mine.yaml";
         write(file);
         assertThat(ofFile(file).folder().path()).isEqualTo(project.resolve(output + "/imported/mine.counterexamples"));
@@ -153,6 +153,15 @@ class KeptLayoutTest {
                     .asString()
                     .contains(project.resolve("gates/second.counterexamples") + " belongs to no scenario");
         }
+    }
+
+    @Test
+    void aTextIgnoresAnotherSystemsFileOfItsPath() throws Exception {
+        write("scenario.counterexamples/other.yaml", "wallet.counterexamples/own.yaml");
+        Files.writeString(project.resolve("scenario.yaml"), SYSTEM.replace("wallet", "other"));
+        KeptCounterexamples kept = ofFile("scenario.yaml");
+        assertThat(kept.folder().path()).isEqualTo(project.resolve("wallet.counterexamples"));
+        assertTries(kept, "wallet.counterexamples/own.yaml");
     }
 
     @Test
