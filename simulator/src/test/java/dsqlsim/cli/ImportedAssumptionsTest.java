@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -289,12 +290,60 @@ class ImportedAssumptionsTest {
             Name: shop             | Name: shop, CidrRoutingConfig: {LocationName: a}         | unverified-routing
             DesiredCapacity: 2     | DesiredCapacity: 1                                       | one-zone
             DesiredCapacity: 2     | DesiredCapacity: !Ref Hidden                             | unverified-standby
+            DesiredCapacity: 2     | DesiredCapacity: 2, VPCZoneIdentifier: [a]               | one-zone
+            DesiredCapacity: 2     | DesiredCapacity: 2, VPCZoneIdentifier: !Ref Hidden       | one-zone
+            DesiredCapacity: 2     | DesiredCapacity: 2, VPCZoneIdentifier: [a, b]            |
+            "17.5"                 | !Ref Hidden                                              | unverified-parameter
             IntervalSeconds: 30    | IntervalSeconds: !Ref Hidden                             | slow-zone-check
             Engine: aurora-postgresql | Engine: aurora-postgresql, DBClusterParameterGroupName: a | unverified-parameter
             Engine: aurora-postgresql | Engine: aurora-postgresql, DBClusterParameterGroupName: default.a |
             """)
     void anUnknownFactThatARecoveryNeedsIsOpen(String from, String to, String finding) throws IOException {
         assertThat(open(imported(MACHINES.replace(from, to), BASE, SOUND))).isEqualTo(words(finding));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            synchronous_commit: "on", work_mem: 65536, max_connections: 800 |
+            synchronous_commit: "off", work_mem: 65536                      | unverified-parameter ALL
+            synchronous_commit: !If [Home, "on", "off"]                     | unverified-parameter OTHER_REGION
+            max_connections: !If [Home, 800, 6]                             | small-secondary REGION_FAILOVER
+            """)
+    void aParameterIsOpenUnlessItIsKnownToBeSafe(String parameters, String expected) throws IOException {
+        String template = DATABASE.replace("Engine:", "DBClusterParameterGroupName: !Ref Group, Engine:")
+                + "  Group: {Type: AWS::RDS::DBClusterParameterGroup, Properties: {Parameters: {" + parameters + "}}}";
+        assertThat(imported(template, BASE, "").scenario().imported().open().stream()
+                        .map(each -> each.finding() + " " + each.affects())
+                        .findFirst())
+                .isEqualTo(Optional.ofNullable(expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, one-zone", "b, ''"})
+    void twoSubnetsCanShareAZone(String zone, String finding) throws IOException {
+        String subnet = "  %s: {Type: AWS::EC2::Subnet, Properties: {AvailabilityZone: !Sub '${AWS::Region}%s'}}\n";
+        String template = MACHINES.replace("Capacity: 2", "Capacity: 2, VPCZoneIdentifier: [!Ref A, !Ref B]")
+                + subnet.formatted("A", "a")
+                + subnet.formatted("B", zone);
+        assertThat(open(imported(template, BASE, SOUND))).isEqualTo(words(finding));
+    }
+
+    @Test
+    void anApplicationInARegionWithoutADatabaseHasAnEndpoint() throws IOException {
+        Path servers = Files.writeString(
+                folder.resolve("servers.yaml"), "Resources: {Servers: {Type: AWS::AutoScaling::AutoScalingGroup}}");
+        Path database = Files.writeString(folder.resolve("database.yaml"), DATABASE);
+        assertThat(open(InfrastructureRun.of(
+                        "cloudformation", database + "@us-east-1,us-east-2", servers + "@us-west-2")))
+                .containsExactly("unverified-endpoint", "unverified-network");
+    }
+
+    @Test
+    void thePrimaryForwardsNothingFromItsReaderEndpoint() throws IOException {
+        String template = naming("!GetAtt Cluster.ReadEndpoint.Address");
+        assertThat(open(imported(template, BASE, FORWARDS))).contains("unverified-endpoint");
+        assertThat(open(imported(template, BASE, FORWARDS + " Api@us-east-1.endpoint=us-east-1")))
+                .isEmpty();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dsqlsim.cli;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import dsqlsim.cli.DeclaredResources.DeclaredResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,7 +94,9 @@ final class RecoverableSystem {
         FORWARDS_FROM_CLUSTER_ENDPOINT(RecordSignal.TARGET_HEALTH),
         FORWARDS_FROM_PROXY(RecordSignal.TARGET_HEALTH),
         STANDBY_OF_UNKNOWN_SIZE(RecordSignal.TARGET_HEALTH, RecordSignal.TARGET_HEALTH_AND_BLIND_CHECK),
-        UNREADABLE_PARAMETER_GROUP;
+        UNREADABLE_PARAMETER_GROUP,
+        ASYNCHRONOUS_COMMIT,
+        FEW_CONNECTIONS_IN_SECONDARY;
 
         private final ImmutableList<RecordSignal> signals;
 
@@ -142,7 +145,9 @@ final class RecoverableSystem {
                     UNLINKED_NETWORKS,
                     FORWARDS_FROM_CLUSTER_ENDPOINT,
                     FORWARDS_FROM_PROXY,
-                    UNREADABLE_PARAMETER_GROUP -> false;
+                    UNREADABLE_PARAMETER_GROUP,
+                    ASYNCHRONOUS_COMMIT,
+                    FEW_CONNECTIONS_IN_SECONDARY -> false;
             default -> random.nextBoolean();
         };
         signal = pick(random, link.signals);
@@ -274,7 +279,7 @@ final class RecoverableSystem {
                 .set(
                         "db_cluster_parameter_group_name",
                         "DBClusterParameterGroupName",
-                        has(BrokenLink.UNREADABLE_PARAMETER_GROUP) ? "elsewhere" : null);
+                        has(BrokenLink.UNREADABLE_PARAMETER_GROUP) ? "elsewhere" : parameters(side));
         if (side == 0 && !isPublic && !has(BrokenLink.UNLINKED_NETWORKS)) {
             cluster.answer("linked=true");
         }
@@ -284,6 +289,28 @@ final class RecoverableSystem {
                 .set("cluster_identifier", "DBClusterIdentifier", cluster.get("id", ""))
                 .set("instance_class", "DBInstanceClass", size)
                 .set("publicly_accessible", "PubliclyAccessible", isPublic && !has(BrokenLink.UNLINKED_NETWORKS));
+    }
+
+    /** Declares a cluster's parameter group, and returns its name. */
+    private Object parameters(int side) {
+        Map<String, String> values = ImmutableMap.of(
+                "work_mem",
+                "65536",
+                "synchronous_commit",
+                has(BrokenLink.ASYNCHRONOUS_COMMIT) ? "off" : "on",
+                "max_connections",
+                side == 1 && has(BrokenLink.FEW_CONNECTIONS_IN_SECONDARY) ? "6" : "800");
+        List<?> blocks = values.entrySet().stream()
+                .map(each -> ImmutableMap.of("name", each.getKey(), "value", each.getValue()))
+                .toList();
+        return files.add(
+                        "Parameters",
+                        regions.get(side),
+                        "aws_rds_cluster_parameter_group",
+                        "AWS::RDS::DBClusterParameterGroup")
+                .set("parameter", "", blocks)
+                .set("", "Parameters", values)
+                .get("name", "");
     }
 
     /** Declares the application of a region, and returns the host that its record leads to. */

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Records which values of one resource the translators have read. Every other value is reported, unless it is known to be harmless.
@@ -82,11 +83,11 @@ final class AttributeUse {
         }
     }
 
-    /** Returns the paths of the values that are neither read nor harmless. */
-    List<String> reported(ResourceKind kind) {
+    /** Returns the paths of the values that are neither read nor in one of some lists. */
+    List<String> unread(ResourceKind kind, HarmlessAttributes... lists) {
         return stated.stream()
                 .filter(each -> !read.contains(each.value()))
-                .filter(each -> !HarmlessAttributes.includes(kind, each.path(), each.value()))
+                .filter(each -> Stream.of(lists).noneMatch(list -> list.includes(kind, each.path(), each.value())))
                 .map(StatedValue::path)
                 .distinct()
                 .sorted()

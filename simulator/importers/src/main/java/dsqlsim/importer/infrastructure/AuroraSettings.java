@@ -1,5 +1,6 @@
 package dsqlsim.importer.infrastructure;
 
+import dsqlsim.scenario.OpenFinding.AffectedRuns;
 import dsqlsim.vocabulary.RdsDeployment;
 import java.util.Collections;
 import java.util.List;
@@ -84,7 +85,7 @@ final class AuroraSettings {
             int simulated = Math.min(count, READERS_MAX + 1) + (headless ? 0 : secondaries.size());
             new InstanceSizes(sketch).translate(instances, count - instances.size(), simulated);
         } else {
-            new StatedConnections(sketch).translate(primary, primary, instances);
+            new StatedConnections(sketch).translate(primary, primary);
         }
     }
 
@@ -98,6 +99,13 @@ final class AuroraSettings {
                             each, Integer.parseInt(version.group(1)), Integer.parseInt(version.group(2))))
                     .findFirst()
                     .ifPresent(each -> sketch.set("aurora.reader-restart", each, primary));
+        } else if (stated.isPresent() && stated.comparable().isEmpty() && !sketch.isMysql()) {
+            sketch.report(
+                    FindingKind.UNVERIFIED_PARAMETER,
+                    AffectedRuns.FAILOVER,
+                    primary,
+                    "the files do not give the version of PostgreSQL, and an old one restarts its readers in a"
+                            + " failover (" + stated.flag("VERSION") + " states it)");
         } else if (stated.isPresent() && !sketch.isMysql()) {
             sketch.approximate(
                     primary, "the files show no minor version of PostgreSQL; an old one needs aurora.reader-restart");

@@ -45,7 +45,12 @@ final class CloudResource {
 
     /** Returns the attributes that are set, have not been read so far, and are not known to be harmless. */
     List<String> reportedAttributes() {
-        return attributes.use().reported(kind);
+        return attributes.use().unread(kind, HarmlessAttributes.UNREPORTED);
+    }
+
+    /** Returns the reported attributes that can turn a FAIL into a PASS. */
+    List<String> unverifiedAttributes() {
+        return attributes.use().unread(kind, HarmlessAttributes.UNREPORTED, HarmlessAttributes.WITH_CAVEAT);
     }
 
     Declaration declaration() {

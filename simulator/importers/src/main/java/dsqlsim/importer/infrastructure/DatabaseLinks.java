@@ -162,7 +162,7 @@ final class DatabaseLinks {
                     .forEach(each -> sketch.report(
                             FindingKind.UNVERIFIED_PROXY,
                             each,
-                            "the import does not read that it uses RDS Proxy, which is simulated ("
+                            "RDS Proxy is simulated, but the import does not read whether the application uses it ("
                                     + each.get("endpoint").flag("proxy|" + region) + " states its endpoint)"));
         }
     }
@@ -231,7 +231,7 @@ final class DatabaseLinks {
         List<NamedEndpoint> named =
                 known.stream().flatMap(each -> linkOf(each).stream()).toList();
         boolean isImported = workload.get("application") instanceof YamlMap own && own.hasNote(SOURCE_NOTE);
-        boolean hasApplication = isImported || regions.stream().anyMatch(this::hasUsers);
+        boolean hasApplication = isImported || regions.stream().anyMatch(this::hasUsers) || runsElsewhere();
         // The value 'regional' does not say whether the application names the reader endpoint.
         if (sketch.database.isDsql()
                 || stated.filter(each -> each.equals(GLOBAL) || !forwards()).isEmpty()) {
@@ -245,6 +245,14 @@ final class DatabaseLinks {
         }
         if (named.isEmpty()) {
             return Optional.empty();
+        }
+        if (forwards() && home.equals(sketch.endpoints().getFirst())) {
+            linkOf(home).stream()
+                    .filter(each -> each.form() == EndpointForm.READER)
+                    .forEach(each -> report(
+                            FindingKind.UNVERIFIED_ENDPOINT,
+                            each,
+                            "it names only a reader endpoint, which takes no writes in the primary region"));
         }
         NamedEndpoint first = named.getFirst();
         boolean isGuess = known.size() < regions.size();
@@ -287,6 +295,15 @@ final class DatabaseLinks {
         return mode != null && !mode.value().equals("off");
     }
 
+    /** Returns true if the files have a part of an application in a region without a database. */
+    private boolean runsElsewhere() {
+        return sketch.inventory.all().stream()
+                .filter(each -> ApplicationResources.isHost(each)
+                        || ApplicationResources.isMachine(each)
+                        || each.kind() == ResourceKind.FUNCTION)
+                .anyMatch(each -> sketch.endpoints().stream().noneMatch(each::mayBeIn));
+    }
+
     private boolean hasUsers(String region) {
         return !users.get(region).isEmpty();
     }
@@ -314,7 +331,9 @@ final class DatabaseLinks {
             return;
         }
         if (hasApplication) {
-            String step = sketch.database.isDsql() ? "Check that it uses its own region's" : "State " + SETTING;
+            String step = sketch.database.isDsql()
+                    ? "Check that it uses its own region's"
+                    : "State the setting " + SETTING + " in the scenario of --into";
             sketch.report(FindingKind.UNVERIFIED_ENDPOINT, sketch.firstCluster(), subject + ". " + step);
         } else if (!byDns && !sketch.database.isDsql()) {
             sketch.caveats.add(subject + ", so it is assumed to use the global writer endpoint, unless " + SETTING
@@ -370,7 +389,10 @@ final class DatabaseLinks {
                 boolean isReadOnly = !sketch.database.isDsql()
                         && !each.region().equals(sketch.endpoints().getFirst());
                 if (isReadOnly && !isAway && !forwards()) {
-                    report(FindingKind.UNVERIFIED_ENDPOINT, each, "it names a secondary, but its writes are simulated");
+                    report(
+                            FindingKind.UNVERIFIED_ENDPOINT,
+                            each,
+                            "it names a read-only secondary, but its simulated writes succeed");
                 }
                 if (!sketch.database.isDsql() && (!isAway || !each.region().equals(region))) {
                     report(FindingKind.FIXED_ENDPOINT, each, subject + "a change of the primary region");

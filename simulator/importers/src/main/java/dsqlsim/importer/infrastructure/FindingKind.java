@@ -79,14 +79,21 @@ enum FindingKind {
         this.affects = affects;
     }
 
-    /** Returns the finding for an unknown fact about a resource that a recovery uses. Other resources get a caveat. */
+    /** Returns the finding for an unknown fact about a resource. A resource without one gets a caveat. */
     static Optional<FindingKind> unverified(ResourceKind kind) {
         return Optional.ofNullable(
                 switch (kind) {
+                    case DSQL_CLUSTER,
+                            GLOBAL_CLUSTER,
+                            AURORA_CLUSTER,
+                            AURORA_INSTANCE,
+                            PARAMETER_GROUP,
+                            INSTANCE_PARAMETER_GROUP,
+                            PROXY_TARGET_GROUP -> UNVERIFIED_PARAMETER;
                     case DNS_RECORD, ACCELERATOR_GROUP -> UNVERIFIED_ROUTING;
                     case HEALTH_CHECK -> UNVERIFIED_HEALTH_CHECK;
                     case ALARM -> UNVERIFIED_ALARM;
-                    case PROXY, PROXY_ENDPOINT, PROXY_TARGET, PROXY_TARGET_GROUP -> UNVERIFIED_PROXY;
+                    case PROXY, PROXY_ENDPOINT, PROXY_TARGET -> UNVERIFIED_PROXY;
                     case BACKUP_PLAN, BACKUP_SELECTION, BACKUP_VAULT, VAULT_LOCK -> UNVERIFIED_BACKUP;
                     case EXPERIMENT -> UNVERIFIED_EXPERIMENT;
                     default -> null;

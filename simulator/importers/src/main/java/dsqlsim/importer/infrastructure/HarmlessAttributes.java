@@ -5,16 +5,24 @@ import dsqlsim.importer.infrastructure.AttributeValue.TextValue;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The attributes that cannot change a simulated result. The resource file explains the form of its entries. */
+/** A list of attributes that need no open finding. The resource files explain the form of their entries. */
 final class HarmlessAttributes {
-    private static final ListMultimap<String, String> ENTRIES = NameLists.load("harmless-attributes.txt");
+    /** The attributes that cannot change a simulated result. */
+    static final HarmlessAttributes UNREPORTED = new HarmlessAttributes("harmless-attributes.txt");
 
-    private HarmlessAttributes() {}
+    /** The attributes that cannot turn a FAIL into a PASS. */
+    static final HarmlessAttributes WITH_CAVEAT = new HarmlessAttributes("caveat-attributes.txt");
 
-    static boolean includes(ResourceKind kind, String path, AttributeValue value) {
+    private final ListMultimap<String, String> entries;
+
+    private HarmlessAttributes(String file) {
+        entries = NameLists.load(file);
+    }
+
+    boolean includes(ResourceKind kind, String path, AttributeValue value) {
         String name = comparable(path);
         return Stream.of("ALL", kind.name())
-                .flatMap(each -> ENTRIES.get(each).stream())
+                .flatMap(each -> entries.get(each).stream())
                 .anyMatch(entry -> matches(entry.split("=", 2), name, value));
     }
 

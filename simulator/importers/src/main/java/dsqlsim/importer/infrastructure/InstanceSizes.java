@@ -55,7 +55,7 @@ final class InstanceSizes {
             sketch.assume("cost.aurora-storage-price", RdsFacts.number("io-optimized", "storage-price"), primary);
         }
         CloudResource writer = writer(instances);
-        new StatedConnections(sketch).translate(primary, writer, instances);
+        new StatedConnections(sketch).translate(primary, writer);
         List<CloudResource> billed = new ArrayList<>(instances);
         billed.addAll(Collections.nCopies(undeclared, writer));
         checkSuccessor(writer, instances, primary);

@@ -221,26 +221,23 @@ public final class ResourceInventory {
         }
     }
 
-    /**
-     * Reports the unread attributes of each simulated resource, and returns the caveats of those without a finding.
-     * Call it last.
-     */
-    List<String> reportAttributes() {
-        List<String> caveats = new ArrayList<>();
+    /** Lists the unread attributes of each simulated resource, and returns the resources that have some. */
+    List<CloudResource> listAttributes() {
+        List<CloudResource> found = new ArrayList<>();
         for (CloudResource each : resources) {
             boolean isSimulated = fateOf(each) == ResourceFate.EXACT || fateOf(each) == ResourceFate.APPROXIMATED;
             List<String> names = isSimulated ? each.reportedAttributes() : List.of();
             if (!names.isEmpty()) {
-                String reason = "set, but not simulated: " + String.join(", ", names);
-                mark(each, ResourceFate.APPROXIMATED, reason);
+                mark(each, ResourceFate.APPROXIMATED, notSimulated(names));
                 items.compute(each.address(), (address, item) -> item.with(item.fate(), item.reason(), names));
-                FindingKind.unverified(each.kind())
-                        .ifPresentOrElse(
-                                kind -> report(kind, each.declaration(), reason + ". Check the effect on a recovery"),
-                                () -> caveats.add(each.address() + ": " + reason));
+                found.add(each);
             }
         }
-        return caveats;
+        return found;
+    }
+
+    static String notSimulated(List<String> attributes) {
+        return "set, but not simulated: " + String.join(", ", attributes);
     }
 
     ResourceFate fateOf(CloudResource resource) {

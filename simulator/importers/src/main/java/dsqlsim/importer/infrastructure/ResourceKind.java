@@ -239,6 +239,7 @@ enum ResourceKind {
             "aws_ecs_service",
             "AWS::ECS::Service",
             plain("size", "desired_count", "DesiredCount"),
+            plain("subnets", "network_configuration.subnets", "NetworkConfiguration.AwsvpcConfiguration.Subnets"),
             plain("task_definition", "TaskDefinition")),
     TASK(
             "aws_ecs_task_definition",
@@ -272,6 +273,7 @@ enum ResourceKind {
             "aws_autoscaling_group",
             "AWS::AutoScaling::AutoScalingGroup",
             plain("size", "desired_capacity", "DesiredCapacity"),
+            plain("subnets", "vpc_zone_identifier|availability_zones", "VPCZoneIdentifier|AvailabilityZones"),
             plain("min_size", "MinSize")),
     ALARM(
             "aws_cloudwatch_metric_alarm",

@@ -107,7 +107,7 @@ final class ScenarioMerge {
                     .filter(each -> !each.operated().isEmpty())
                     .ifPresent(each -> sketch.settings.remove("route53.checkers"));
         }
-        sketch.caveats.addAll(sketch.inventory.reportAttributes());
+        sketch.reportAttributes();
         settings();
         monitors();
         faults();

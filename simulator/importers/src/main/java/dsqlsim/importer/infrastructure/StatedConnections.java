@@ -11,24 +11,23 @@ import java.util.Optional;
 record StatedConnections(SystemSketch sketch) {
     private static final String PARAMETER = "max_connections";
 
-    /** Sets the writer's limit if the files state it. The model has one limit for all {@code instances}. */
-    void translate(CloudResource cluster, CloudResource writer, List<CloudResource> instances) {
-        Optional<CloudResource> ofCluster = group(
-                cluster,
-                cluster.get("db_cluster_parameter_group_name"),
-                ResourceKind.PARAMETER_GROUP,
-                cluster.region());
-        Optional<CloudResource> group = ownGroup(writer, cluster).or(() -> ofCluster);
+    /** Sets the writer's limit if the files state it. The model has one limit for the instances of all regions. */
+    void translate(CloudResource primary, CloudResource writer) {
+        Optional<CloudResource> group = groupOf(writer, primary);
         Optional<Integer> limit = group.flatMap(this::limit);
-        for (CloudResource each : instances) {
-            Optional<Integer> own = ownGroup(each, cluster).or(() -> ofCluster).flatMap(this::limit);
-            if (!own.equals(limit)) {
-                sketch.approximate(
-                        each,
-                        "the instances differ in max_connections, and all have that of " + writer.address(),
-                        own.orElse(0) > limit.orElse(Integer.MAX_VALUE),
-                        FindingKind.SMALL_STANDBY,
-                        "that its own limit is enough");
+        for (CloudResource cluster : sketch.database.clusters()) {
+            sharedGroup(cluster); // Its limit counts as read, even if no instance uses it.
+            for (CloudResource each : AuroraSettings.instancesOf(cluster, sketch.inventory)) {
+                Optional<CloudResource> ownGroup = groupOf(each, cluster);
+                Optional<Integer> own = ownGroup.flatMap(this::limit);
+                if (!own.equals(limit) || ownGroup.isPresent() != group.isPresent()) {
+                    sketch.approximate(
+                            each,
+                            "the instances differ in max_connections, and all have that of " + writer.address(),
+                            own.orElse(0) > limit.orElse(Integer.MAX_VALUE),
+                            cluster == primary ? FindingKind.SMALL_STANDBY : FindingKind.SMALL_SECONDARY,
+                            "that its own limit is enough");
+                }
             }
         }
         if (limit.isPresent()) {
@@ -42,13 +41,20 @@ record StatedConnections(SystemSketch sketch) {
         }
     }
 
-    private Optional<CloudResource> ownGroup(CloudResource instance, CloudResource cluster) {
-        ResourceAttribute ofRds = instance.get("parameter_group_name");
+    private Optional<CloudResource> sharedGroup(CloudResource cluster) {
         return group(
-                instance,
-                ofRds.isPresent() ? ofRds : instance.get("db_parameter_group_name"),
-                ResourceKind.INSTANCE_PARAMETER_GROUP,
+                cluster,
+                cluster.get("db_cluster_parameter_group_name"),
+                ResourceKind.PARAMETER_GROUP,
                 cluster.region());
+    }
+
+    /** An instance's own group takes precedence over its cluster's. */
+    private Optional<CloudResource> groupOf(CloudResource instance, CloudResource cluster) {
+        ResourceAttribute ofRds = instance.get("parameter_group_name");
+        ResourceAttribute name = ofRds.isPresent() ? ofRds : instance.get("db_parameter_group_name");
+        return group(instance, name, ResourceKind.INSTANCE_PARAMETER_GROUP, cluster.region())
+                .or(() -> sharedGroup(cluster));
     }
 
     /** Returns the group that a name refers to, if it sets the parameter. */
@@ -73,8 +79,8 @@ record StatedConnections(SystemSketch sketch) {
         sketch.report(
                 FindingKind.UNVERIFIED_PARAMETER,
                 owner,
-                "the files do not identify its parameter group, so max_connections and rds.global_db_rpo were not"
-                        + " checked (" + name.flag("ADDRESS|none") + " states it)");
+                "the files do not identify its parameter group, so parameters such as max_connections were not"
+                        + " checked. Add its file, or state " + name.flag("ADDRESS|none"));
     }
 
     private static ResourceAttribute parameter(CloudResource group) {

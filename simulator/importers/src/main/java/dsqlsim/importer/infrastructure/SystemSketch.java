@@ -137,7 +137,32 @@ final class SystemSketch {
 
     /** Records a finding. The resource of an open one is not exact. */
     void report(FindingKind kind, CloudResource resource, String message) {
-        report(kind, kind.affects, resource, message);
+        report(kind, affectedBy(kind, resource), resource, message);
+    }
+
+    /** A parameter of Aurora's secondary matters only to runs that use another region. */
+    private AffectedRuns affectedBy(FindingKind kind, CloudResource resource) {
+        boolean isOfSecondary = kind == FindingKind.UNVERIFIED_PARAMETER
+                && !database.isDsql()
+                && resource.kind() != ResourceKind.GLOBAL_CLUSTER
+                && !resource.mayBeIn(firstCluster().region());
+        return isOfSecondary ? AffectedRuns.OTHER_REGION : kind.affects;
+    }
+
+    /** Writes an open finding or a caveat for each unread attribute. Call it after all translators. */
+    void reportAttributes() {
+        for (CloudResource each : inventory.listAttributes()) {
+            List<String> safe = new ArrayList<>(each.reportedAttributes());
+            List<String> open = each.unverifiedAttributes();
+            FindingKind.unverified(each.kind()).filter(_ -> !open.isEmpty()).ifPresent(kind -> {
+                String message = ResourceInventory.notSimulated(open) + ". Check the effect on your objectives";
+                inventory.report(kind, affectedBy(kind, each), each.declaration(), message);
+                safe.removeAll(open);
+            });
+            if (!safe.isEmpty()) {
+                caveats.add(each.address() + ": " + ResourceInventory.notSimulated(safe));
+            }
+        }
     }
 
     void report(FindingKind kind, AffectedRuns affects, CloudResource resource, String message) {
