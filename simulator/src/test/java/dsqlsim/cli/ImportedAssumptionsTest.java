@@ -343,7 +343,16 @@ class ImportedAssumptionsTest {
         String template = naming("!GetAtt Cluster.ReadEndpoint.Address");
         assertThat(open(imported(template, BASE, FORWARDS))).contains("unverified-endpoint");
         assertThat(open(imported(template, BASE, FORWARDS + " Api@us-east-1.endpoint=us-east-1")))
-                .isEmpty();
+                .doesNotContain("unverified-endpoint");
+    }
+
+    @Test
+    void theLimitOfAProxyIsOpenOnlyIfTheApplicationUsesIt() throws IOException {
+        String proxy = PROXY.replace(
+                "{DBProxyName", "{ConnectionPoolConfigurationInfo: {MaxConnectionsPercent: 1}, DBProxyName");
+        assertThat(open(imported(naming("!GetAtt Proxy.Endpoint") + proxy, BASE, LINKED)))
+                .contains("unverified-parameter");
+        assertThat(open(imported(naming(GLOBAL) + proxy, BASE, LINKED))).isEmpty();
     }
 
     @Test

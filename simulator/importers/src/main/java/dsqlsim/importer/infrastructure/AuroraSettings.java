@@ -65,9 +65,11 @@ final class AuroraSettings {
         }
         sketch.database.clusters().forEach(this::parameterGroup);
         if (links.bypassesProxy(primary.region())) {
-            proxyTargets(primary)
-                    .forEach(each -> sketch.approximate(
-                            each, "the application names the database itself, so its RDS Proxy is not simulated"));
+            for (CloudResource each : proxyTargets(primary)) {
+                each.get(AttributeRule.ORIGINAL).dismiss();
+                sketch.approximate(
+                        each, "the application names the database itself, so its RDS Proxy is not simulated");
+            }
         } else {
             proxy();
             if (!proxyTargets(primary).isEmpty()) {

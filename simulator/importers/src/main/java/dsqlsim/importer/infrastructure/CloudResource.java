@@ -48,9 +48,11 @@ final class CloudResource {
         return attributes.use().unread(kind, HarmlessAttributes.UNREPORTED);
     }
 
-    /** Returns the reported attributes that can turn a FAIL into a PASS. */
+    /** Returns the reported attributes that can turn a FAIL into a PASS, and have no finding yet. */
     List<String> unverifiedAttributes() {
-        return attributes.use().unread(kind, HarmlessAttributes.UNREPORTED, HarmlessAttributes.WITH_CAVEAT);
+        return attributes.use().unread(kind, HarmlessAttributes.UNREPORTED, HarmlessAttributes.WITH_CAVEAT).stream()
+                .filter(each -> !TemplateProperties.isUnknown(declaration.type(), each))
+                .toList();
     }
 
     Declaration declaration() {

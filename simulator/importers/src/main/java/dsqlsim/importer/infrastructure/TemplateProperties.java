@@ -42,6 +42,12 @@ final class TemplateProperties {
         check(resource, resource.type(), properties, inventory);
     }
 
+    /** Returns true if an attribute starts with a property that {@link #check} reports. */
+    static boolean isUnknown(String type, String attribute) {
+        String name = attribute.split("\\.", 2)[0];
+        return KNOWN.containsKey(type) && !KNOWN.containsEntry(type, name) && !name.startsWith("Fn::");
+    }
+
     private static void check(Declaration resource, String path, AttributeValue value, ResourceInventory inventory) {
         for (AttributeValue block : value.elements()) {
             Map<String, AttributeValue> fields = block instanceof MapValue map ? map.fields() : Map.of();
