@@ -88,7 +88,8 @@ class EqualStallsTest {
             // A few requests per second cannot always show that a pause is more than chance.
             double most = count * (stall + (load.equals("arrivals: 5/s") ? pause : 300)) / 1e3;
             if (seconds < least || seconds > most) {
-                FailingInput.save(Long.toString(seed), MIGRATION.formatted(load, length, stall, pause) + "seed: " + seed);
+                FailingInput.save(
+                        Long.toString(seed), MIGRATION.formatted(load, length, stall, pause) + "seed: " + seed);
                 wrong.add("seed %d, %s: %d stalls of %d ms, %d ms apart, have %s s%n"
                         .formatted(seed, load, count, stall, pause, seconds));
             }

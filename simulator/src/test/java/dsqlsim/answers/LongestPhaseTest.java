@@ -80,7 +80,10 @@ class LongestPhaseTest implements AnswerProperty {
             assertThat(scored).isPositive();
         }
         Rate.atMost(
-                target, kind + " outages whose cause is withheld", Collections.frequency(grades, Grade.WITHHELD), scored);
+                target,
+                kind + " outages whose cause is withheld",
+                Collections.frequency(grades, Grade.WITHHELD),
+                scored);
     }
 
     /** The fault ends during the health checks, or while clients still have the old answer. */

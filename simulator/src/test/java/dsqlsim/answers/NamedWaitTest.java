@@ -32,8 +32,7 @@ class NamedWaitTest implements AnswerProperty {
     @TestFactory
     @Searched(SearchArea.OTHER)
     Stream<DynamicTest> holds() {
-        return GridCell.every(41)
-                .map(cell -> DynamicTest.dynamicTest(cell.toString(), () -> check(cell)));
+        return GridCell.every(41).map(cell -> DynamicTest.dynamicTest(cell.toString(), () -> check(cell)));
     }
 
     @ParameterizedTest

@@ -31,8 +31,7 @@ class ShortenedWaitTest implements AnswerProperty {
     @TestFactory
     @Searched(SearchArea.OTHER)
     Stream<DynamicTest> holds() {
-        return GridCell.every(53)
-                .map(cell -> DynamicTest.dynamicTest(cell.toString(), () -> check(cell)));
+        return GridCell.every(53).map(cell -> DynamicTest.dynamicTest(cell.toString(), () -> check(cell)));
     }
 
     @ParameterizedTest

@@ -65,7 +65,8 @@ class TimelineTimersTest implements AnswerProperty {
         AnswerProperty values = system -> {
             Optional<String> miss = firstMiss(system);
             if (miss.isPresent()) {
-                misses.add(FailingInput.save("timer-" + system.seed, system.store().text()) + ": " + miss.get());
+                misses.add(
+                        FailingInput.save("timer-" + system.seed, system.store().text()) + ": " + miss.get());
             }
         };
         values.checkAll(UserSystem.sequence(3));

@@ -78,7 +78,8 @@ class BrokenLinkTest {
     private List<String> input(DeclaredResources resources, boolean isPlan) throws IOException {
         List<String> arguments = new ArrayList<>();
         if (isPlan) {
-            arguments.addAll(List.of("terraform", write("plan.json", resources.plan()).toString()));
+            arguments.addAll(
+                    List.of("terraform", write("plan.json", resources.plan()).toString()));
         } else {
             arguments.add("cloudformation");
             for (Map.Entry<String, String> each : resources.templates().entrySet()) {

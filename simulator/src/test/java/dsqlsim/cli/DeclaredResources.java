@@ -70,7 +70,8 @@ final class DeclaredResources {
     List<String> options(boolean ofPlan) {
         return resources.stream()
                 .flatMap(each -> each.answers.stream()
-                        .map(fact -> "--value=" + (ofPlan ? each.address() : each.name + "@" + each.region) + "." + fact))
+                        .map(fact ->
+                                "--value=" + (ofPlan ? each.address() : each.name + "@" + each.region) + "." + fact))
                 .toList();
     }
 

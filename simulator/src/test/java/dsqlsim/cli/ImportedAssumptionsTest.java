@@ -122,8 +122,8 @@ class ImportedAssumptionsTest {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int status = Main.commandLine(new PrintWriter(out, true), new PrintWriter(err, true))
-                .execute(OneSeed.arguments(
-                        Stream.concat(Stream.of("run", file.toString()), options).toArray(String[]::new)));
+                .execute(OneSeed.arguments(Stream.concat(Stream.of("run", file.toString()), options)
+                        .toArray(String[]::new)));
         assertThat(status).as(err.toString()).isIn(0, 1);
         return out.toString().split("\\W", 2)[0];
     }

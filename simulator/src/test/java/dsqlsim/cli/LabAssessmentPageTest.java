@@ -62,7 +62,8 @@ class LabAssessmentPageTest {
             assertThat(element("assessment-answer").getText())
                     .contains("all stages")
                     .doesNotContain("--until");
-            String corrected = driver.findElement(By.partialLinkText("corrected")).getDomProperty("href");
+            String corrected =
+                    driver.findElement(By.partialLinkText("corrected")).getDomProperty("href");
 
             String finished = element("assessment").getText();
             driver.executeScript("""

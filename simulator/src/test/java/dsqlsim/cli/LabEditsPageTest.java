@@ -448,7 +448,8 @@ class LabEditsPageTest {
     @Tag("long")
     void completionOffersTheZonesOfTheListedRegions() {
         startPage();
-        follow("{text: text.replace('[us-east-1]', '{eu-west-1: {zones: 2}, eu-west-2: {}}, witness: eu-west-3'), shows: []}");
+        follow(
+                "{text: text.replace('[us-east-1]', '{eu-west-1: {zones: 2}, eu-west-2: {}}, witness: eu-west-3'), shows: []}");
         element("scenario").sendKeys("faults: [{at: 1s, zone-outage: ");
         browser.until("$('explained').textContent");
         element("scenario").sendKeys(Keys.chord(Keys.CONTROL, Keys.SPACE));

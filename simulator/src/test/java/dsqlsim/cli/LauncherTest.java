@@ -115,7 +115,9 @@ class LauncherTest {
             assertThat(tuned).doesNotContain("HugePages");
         }
         assertThat(launchStub(folder, command, "-Xmx4g", 0)).contains("SerialGC");
-        assertThat(launchStub(folder, command, "-XX:+UseG1GC", 0)).contains("dsqlsim.jar").doesNotContain("SerialGC");
+        assertThat(launchStub(folder, command, "-XX:+UseG1GC", 0))
+                .contains("dsqlsim.jar")
+                .doesNotContain("SerialGC");
         assertThat(launchStub(folder, command, "-Xmx4gb", 70)).contains("does not start", "refused");
     }
 
@@ -162,9 +164,12 @@ class LauncherTest {
 
     private static String launchStub(Path folder, String command, String javaOption, int status) throws Exception {
         Map<String, String> environment = Map.of(
-                "JAVA_HOME", folder.resolve("tools").toString(),
-                "PATH", folder.resolve("tools/bin") + ":" + System.getenv("PATH"),
-                "JAVA_TOOL_OPTIONS", javaOption);
+                "JAVA_HOME",
+                folder.resolve("tools").toString(),
+                "PATH",
+                folder.resolve("tools/bin") + ":" + System.getenv("PATH"),
+                "JAVA_TOOL_OPTIONS",
+                javaOption);
         return launch(folder, command, environment, status);
     }
 

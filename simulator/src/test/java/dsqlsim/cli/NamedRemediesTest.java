@@ -28,10 +28,7 @@ class NamedRemediesTest {
             """;
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             topology={architecture: dsql-single-region, regions: [us-east-1, us-east-2]} | 'architecture: dsql-multi-region'
             faults+={at: 1s, zone-outage: eu-west-2}                 | a valid zone is eu-west-2a
             faults+={at: 1s, zone-outage: eu-west-3}                 | a valid zone is eu-west-1a

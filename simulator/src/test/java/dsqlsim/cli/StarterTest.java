@@ -35,8 +35,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The starter scenario of {@code init} and of the web UI's form. */
 class StarterTest {
     private static final int LINES_MAX = 30;
-    private static final List<String> DSQL_REGIONS =
-            AwsRegion.all().stream().map(AwsRegion::name).filter(RegionSet::hasDsql).toList();
+    private static final List<String> DSQL_REGIONS = AwsRegion.all().stream()
+            .map(AwsRegion::name)
+            .filter(RegionSet::hasDsql)
+            .toList();
     private static final List<String> PEERS =
             DSQL_REGIONS.stream().filter(RegionSet::canPeer).toList();
 
@@ -55,7 +57,8 @@ class StarterTest {
         assertThat(folder.resolve("dsqlsim.schema.json")).exists();
         assertThat(Files.readAllLines(file))
                 .hasSizeLessThanOrEqualTo(LINES_MAX)
-                .contains("  - {at: 20s, region-outage: us-east-1}  # permanent; a lost zone is 'zone-outage: us-east-1a'")
+                .contains(
+                        "  - {at: 20s, region-outage: us-east-1}  # permanent; a lost zone is 'zone-outage: us-east-1a'")
                 .filteredOn(line -> line.matches(" *(regions|arrivals|timeout|application|zone|region):.*"))
                 .hasSize(6)
                 .allMatch(line -> line.contains("# EXAMPLE: "));
@@ -77,10 +80,7 @@ class StarterTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             @a.yaml --regions us-east-1,us-esat-2          | --regions: unknown region 'us-esat-2'; did you mean 'us-east-2'?
             @a.yaml --regions Ohio                         | did you mean 'us-east-2'?
             @a.yaml --regions us-west-1                    | --regions: Aurora DSQL is not available in 'us-west-1'

@@ -75,7 +75,8 @@ class StoredDataTest {
         return Files.readAllLines(TABLE).stream()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .map(line -> Splitter.on('|').trimResults().splitToList(line))
-                .filter(cells -> FullCheck.includes(!SIMULATION.matcher(cells.get(1)).matches()))
+                .filter(cells ->
+                        FullCheck.includes(!SIMULATION.matcher(cells.get(1)).matches()))
                 .map(cells -> Arguments.of(cells.toArray()));
     }
 

@@ -63,8 +63,7 @@ class DocumentedMissTest {
 
     private static void compareWithPage(String message) throws IOException {
         // A file's number rises if the folder holds the miss of an earlier run.
-        String first =
-                message.replaceAll("_\\d+\\.yaml", "_1.yaml").replace("target/documented-miss/", "");
+        String first = message.replaceAll("_\\d+\\.yaml", "_1.yaml").replace("target/documented-miss/", "");
         ManualOutputs.check(PAGE, List.of(excerpt(first)));
     }
 

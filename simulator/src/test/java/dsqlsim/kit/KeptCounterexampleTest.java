@@ -301,7 +301,8 @@ class KeptCounterexampleTest {
         try (FileSystem files = FileSystems.newFileSystem(jar, Map.of("create", "true"))) {
             Files.writeString(files.getPath("packed.yaml"), FIXED.replace("zone: {rto: 100s}", "zone: {rto: 2s}"));
             Files.writeString(
-                    Files.createDirectory(files.getPath("packed.counterexamples")).resolve("zone.yaml"),
+                    Files.createDirectory(files.getPath("packed.counterexamples"))
+                            .resolve("zone.yaml"),
                     "{seed: 1, faults: [{id: zone, at: 15s, zone-outage: eu-west-1a}]}");
         }
         ClassLoader usual = Thread.currentThread().getContextClassLoader();
@@ -417,8 +418,10 @@ class KeptCounterexampleTest {
     @Test
     void aRunFailsItsObjectivesOnADuplicate() {
         String fault = "{at: 10s, for: 10s, zone-outage: eu-west-1b}";
-        assertThatThrownBy(() ->
-                        Dsqlsim.yaml(OneSeed.scenario(PAYS_TWICE)).with(fault).run().meetsObjectives())
+        assertThatThrownBy(() -> Dsqlsim.yaml(OneSeed.scenario(PAYS_TWICE))
+                        .with(fault)
+                        .run()
+                        .meetsObjectives())
                 .hasMessageContaining("Expectation missed: duplicates == 0");
         Dsqlsim.yaml(OneSeed.scenario(FIXED)).with(fault).run().meetsObjectives();
     }

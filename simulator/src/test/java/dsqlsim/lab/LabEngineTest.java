@@ -257,7 +257,9 @@ class LabEngineTest {
                 .startsWith("Run b is worse in ")
                 .doesNotContain("better in");
         assertThat(outage.get("report").asString()).contains("conflict aborts").doesNotContain("aborted.occ");
-        assertThat(read(LabEngine.diff(contended, calm, share -> {})).get("answer").asString())
+        assertThat(read(LabEngine.diff(contended, calm, share -> {}))
+                        .get("answer")
+                        .asString())
                 .startsWith("Run b is better in ");
     }
 

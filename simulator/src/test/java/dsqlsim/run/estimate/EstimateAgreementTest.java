@@ -104,8 +104,9 @@ class EstimateAgreementTest {
         int stated = exact.expectations().size();
         assertThat(verdicts(estimate, stated))
                 .as(context)
-                .zipSatisfy(verdicts(exact, stated), (found, right) -> assertThat(found)
-                        .isIn(right, Verdict.UNKNOWN));
+                .zipSatisfy(
+                        verdicts(exact, stated),
+                        (found, right) -> assertThat(found).isIn(right, Verdict.UNKNOWN));
         // A wrong verdict on one of these limits shows that the margin of a metric is too small.
         assertThat(wrongProbes(text, exact, estimate)).as(context).isEmpty();
         return estimate;

@@ -32,7 +32,8 @@ public enum StarterFailure {
         YamlMap fault = new YamlMap().flow().put("at", "20s");
         switch (this) {
             case ZONE -> fault.put("zone-outage", zone).note("permanent; 'for: 30s' would end it");
-            case REGION -> fault.put("region-outage", region).note("permanent; a lost zone is 'zone-outage: " + zone + "'");
+            case REGION ->
+                fault.put("region-outage", region).note("permanent; a lost zone is 'zone-outage: " + zone + "'");
             case PARTITION -> {
                 fault.map("partition").put("isolate", List.of(regions.size() == 1 ? zone : region));
                 fault.note("permanent; its nodes run, but reach no others");

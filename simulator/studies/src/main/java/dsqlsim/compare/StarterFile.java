@@ -101,7 +101,9 @@ public record StarterFile(
                 .put("duration", several || chosen != StarterFailure.REGION ? duration() : null)
                 .put("topology", topology(system))
                 .put("workload", new YamlList().add(workload(system)))
-                .put("faults", new YamlList().add(chosen.fault(names)).note("for 'run'; 'assess' adds the standard failures"))
+                .put(
+                        "faults",
+                        new YamlList().add(chosen.fault(names)).note("for 'run'; 'assess' adds the standard failures"))
                 .put("objectives", objectives)
                 .comment("Replace each value marked EXAMPLE with that of your system.")
                 .toString();
@@ -126,8 +128,11 @@ public record StarterFile(
         YamlMap workload = system.workload(names.getFirst(), or(load, "20/s"))
                 .put("name", "app")
                 .remove("region")
-                .put("application", YamlNode.of("external").note(EXAMPLE + "only the database fails; with {standby: "
-                        + (names.size() > 1 ? names.get(1) : "none") + "}, the application fails too"));
+                .put(
+                        "application",
+                        YamlNode.of("external")
+                                .note(EXAMPLE + "only the database fails; with {standby: "
+                                        + (names.size() > 1 ? names.get(1) : "none") + "}, the application fails too"));
         workload.get("arrivals").note(mark(load) + "the rate of all transactions");
         workload.get("transactions").note(EXAMPLE + "the rows that each type reads and writes; weight is its share");
         workload.get("keys").note(EXAMPLE + "the rows in use; fewer rows conflict more");

@@ -67,7 +67,8 @@ public final class KeptCounterexamples {
     private static boolean isFileOf(Scenario system, Path file) {
         try {
             return Files.isRegularFile(file)
-                    && TextInput.read(file, Document.LENGTH_MAX).equals(system.source().text());
+                    && TextInput.read(file, Document.LENGTH_MAX)
+                            .equals(system.source().text());
         } catch (TextInput.UnreadableText e) {
             return false;
         }

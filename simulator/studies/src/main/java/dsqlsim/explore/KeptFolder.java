@@ -33,7 +33,8 @@ public record KeptFolder(Path path) {
                     .filter(each -> Stream.of(".yaml", ".yml", "")
                             .map(end -> each.getFileName().toString().replaceFirst("\\.\\w+$", end))
                             .map(each::resolveSibling)
-                            .noneMatch(file -> Files.isRegularFile(file) && beside(file).path.equals(each)))
+                            .noneMatch(file -> Files.isRegularFile(file)
+                                    && beside(file).path.equals(each)))
                     .sorted()
                     .toList();
         }

@@ -155,7 +155,8 @@ final class ShrinkableFailure implements Shrinkable<Dsqlsim> {
     /** Saves a miss at once, because a job can time out while it shrinks or is explained. */
     private AssertionError savedMiss(FailureTry tried) {
         progress("saved", folder(tried).again(0, tried));
-        String figure = Rulings.of(tried.result()).reasons().stream().findFirst().orElse("");
+        String figure =
+                Rulings.of(tried.result()).reasons().stream().findFirst().orElse("");
         return MissReport.error(label() + ": " + tried.cause() + ". " + figure, () -> message(tried));
     }
 

@@ -148,7 +148,8 @@ class EngineAgreementTest {
     void clientsOfASingleRegionGetTheSameEndpointsOnAnotherArchitecture() throws InterruptedException {
         String text =
                 SYSTEM.formatted(1, "dsql-single-region", "us-east-2", 3, "", "backup.copy-to: us-east-2", "30s", "0s");
-        assertThat(assertAgreement(text, named("dsql-multi-region"), passShare())).isEqualTo(Verdict.MET);
+        assertThat(assertAgreement(text, named("dsql-multi-region"), passShare()))
+                .isEqualTo(Verdict.MET);
     }
 
     @Test

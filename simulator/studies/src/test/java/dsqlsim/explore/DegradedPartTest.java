@@ -291,7 +291,9 @@ class DegradedPartTest {
 
             CheckedRun.Result result = CheckedRun.run(CheckedRun.read(text), Budget.ANY, log);
 
-            assertThat(result.violations()).as(text).allMatch(each -> each.check().equals(Violation.STUCK));
+            assertThat(result.violations())
+                    .as(text)
+                    .allMatch(each -> each.check().equals(Violation.STUCK));
         }
         if (!Campaign.isSearch()) {
             assertThat(log.removed).hasSizeGreaterThan(20);

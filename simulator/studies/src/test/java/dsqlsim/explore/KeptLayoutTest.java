@@ -76,7 +76,8 @@ class KeptLayoutTest {
 
     private void assertTries(KeptCounterexamples kept, String... files) {
         assertThat(kept.failures())
-                .extracting(each -> each.label().replace("kept counterexample ", "").replace(project + "/", ""))
+                .extracting(
+                        each -> each.label().replace("kept counterexample ", "").replace(project + "/", ""))
                 .containsExactly(files);
         assertThat(kept.errors()).isEmpty();
         assertThat(kept.warnings()).isEmpty();

@@ -106,7 +106,8 @@ class LivenessTest {
         result.violations().forEach(each -> problems.add(each.check() + ": " + each.anomaly() + " " + each.evidence()));
         List<String> unserved = service.unservedRegions();
         boolean live = unserved.size() <= 1 && excusable.containsAll(unserved);
-        if (!live && !(service.keptRegion && service(text + DETECTOR_OFF, period).isInBand())) {
+        if (!live
+                && !(service.keptRegion && service(text + DETECTOR_OFF, period).isInBand())) {
             problems.add(service.counts());
         }
         for (Map.Entry<Integer, Integer> shard : service.elections.entrySet()) {

@@ -92,8 +92,8 @@ class PlantedScenarioTest {
             Map.entry("vote-past-lease", "snapshot-isolation"));
 
     /** These take the most time to show their bug, so the gate omits them. */
-    private static final Set<String> COSTLY =
-            Set.of("adopts-the-longest-log", "epoch-granted-twice", "epoch-granted-twice-leaders", "readmit-watermark-now");
+    private static final Set<String> COSTLY = Set.of(
+            "adopts-the-longest-log", "epoch-granted-twice", "epoch-granted-twice-leaders", "readmit-watermark-now");
 
     static Stream<String> scenariosOfThisCheck() {
         return scenarios().filter(each -> FullCheck.includes(!COSTLY.contains(each)));
@@ -156,7 +156,8 @@ class PlantedScenarioTest {
     /** The checks that fail, of safety only: a short scenario has no time to come back. */
     private static Set<String> checks(Draft draft) throws Exception {
         Set<String> checks = new TreeSet<>();
-        for (Violation each : CheckedRun.run(Campaign.input("scenario.yaml", draft.text()), Budget.ANY).violations()) {
+        for (Violation each : CheckedRun.run(Campaign.input("scenario.yaml", draft.text()), Budget.ANY)
+                .violations()) {
             if (each.safety()) {
                 checks.add(each.check());
             }

@@ -32,7 +32,8 @@ class VariationGeneratorTest {
             if (base.durationNanos() < Scenario.UNBOUNDED) {
                 ScenarioGenerator dice = new ScenarioGenerator(request(base, 1, 1));
                 for (int number : Campaign.seeds(1)) {
-                    String text = Campaign.input("scenario.yaml", dice.draw(number).text());
+                    String text =
+                            Campaign.input("scenario.yaml", dice.draw(number).text());
                     Scenario varied = ScenarioReader.read("varied.yaml", text, List.of());
                     assertThat(varied.faults())
                             .as(text)

@@ -208,11 +208,10 @@ class FittedPoolTest {
         Scenario fitted = ScenarioReader.read("load.yaml", text, List.of());
         WorkloadSpec load = fitted.workloads().get(0);
         // The origin stays, so that both runs start with the same connections.
-        WorkloadSpec larger = load.withPool(
-                2 * load.connections().pool(), load.client().poolOrigin());
+        WorkloadSpec larger =
+                load.withPool(2 * load.connections().pool(), load.client().poolOrigin());
         RunResult own = run(fitted);
-        RunResult doubled =
-                run(fitted.toBuilder().workloads(List.of(larger)).build());
+        RunResult doubled = run(fitted.toBuilder().workloads(List.of(larger)).build());
         if (lasting(own).isPresent() && lasting(doubled).isEmpty()) {
             assertThat(OutageCause.of(own, lasting(own).get()).clause())
                     .as(text)

@@ -29,7 +29,9 @@ class ValidationTest {
         return Arrays.stream(SEEDS)
                 .boxed()
                 .flatMap(seed -> IntStream.range(0, CASES.size())
-                        .filter(i -> FULL || FullCheck.includes(SAMPLE.contains(CASES.get(i).id())))
+                        .filter(i -> FULL
+                                || FullCheck.includes(
+                                        SAMPLE.contains(CASES.get(i).id())))
                         .mapToObj(i -> DynamicTest.dynamicTest(
                                 CASES.get(i).id() + " " + CASES.get(i).title() + ", seed " + seed,
                                 () -> holds(i, seed))));

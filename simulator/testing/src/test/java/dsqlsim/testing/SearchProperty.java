@@ -24,7 +24,8 @@ record SearchProperty(String module, SearchArea area, String className, String m
     /** Returns whether the selector names this property's area, or matches it as {@code CLASS[#METHOD]} does in {@code .ci/test}. */
     boolean matches(String selector) {
         String glob = selector.contains("#") ? selector : selector + "#*";
-        String pattern = Arrays.stream(glob.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining("[^#]*"));
+        String pattern =
+                Arrays.stream(glob.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining("[^#]*"));
         return selector.equals(areaName()) || (className + "#" + method).matches("(.*\\.)?" + pattern);
     }
 

@@ -46,8 +46,8 @@ final class SearchTally {
         Map<SearchArea, Double> usedShares = counts.entrySet().stream()
                 .collect(Collectors.groupingBy(
                         each -> each.getKey().area(),
-                        Collectors.summingDouble(
-                                each -> each.getValue().cpuSeconds / each.getKey().area().percent)));
+                        Collectors.summingDouble(each ->
+                                each.getValue().cpuSeconds / each.getKey().area().percent)));
         Optional<SearchProperty> next = counts.keySet().stream()
                 .filter(each -> counts.get(each).findings < MAX_FINDINGS)
                 .filter(each ->

@@ -34,7 +34,8 @@ final class HealthDiagnosis {
 
         /** Returns true if this is a node with an outage in the window. Chance causes none, however small its share of the probes is. */
         boolean hadOutage(HealthRules rules) {
-            return part.node() != null && !samples.failedFor(rules.outageRounds()).isEmpty();
+            return part.node() != null
+                    && !samples.failedFor(rules.outageRounds()).isEmpty();
         }
     }
 

@@ -21,8 +21,8 @@ final class ApplicationResources {
                     + "|ApiGateway::RestApi|ApiGatewayV2::Api|ECS::Service|AutoScaling::AutoScalingGroup)");
 
     /** Resource types that can run an application whose configuration the import does not read. */
-    private static final Pattern MACHINE_TYPES = Pattern.compile(
-            "aws_(instance|eks_cluster|apprunner_service|elastic_beanstalk_environment)"
+    private static final Pattern MACHINE_TYPES =
+            Pattern.compile("aws_(instance|eks_cluster|apprunner_service|elastic_beanstalk_environment)"
                     + "|AWS::(EC2::Instance|EKS::Cluster|AppRunner::Service|ElasticBeanstalk::Environment)");
 
     private static final Pattern HOST_NAMES = Pattern.compile("(?i).*\\.(elb|execute-api)\\..*amazonaws\\.com\\.?");

@@ -311,9 +311,8 @@ final class DatabaseLinks {
     /** Reports each application whose endpoint is unknown. Files that have only a database get a caveat. */
     private void reportHidden(List<String> regions, boolean hasApplication, boolean byDns) {
         String subject = "the import does not read the database endpoint of the application";
-        List<CloudResource> records = byDns && sketch.routing.isPresent()
-                ? sketch.routing.get().records()
-                : List.of();
+        List<CloudResource> records =
+                byDns && sketch.routing.isPresent() ? sketch.routing.get().records() : List.of();
         for (String region : regions) {
             List<CloudResource> unknown = users.get(region).stream()
                     .filter(hidden::contains)

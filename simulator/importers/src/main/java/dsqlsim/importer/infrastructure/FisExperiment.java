@@ -2,8 +2,8 @@ package dsqlsim.importer.infrastructure;
 
 import dsqlsim.importer.infrastructure.ResourceInventory.ResourceFate;
 import dsqlsim.importer.infrastructure.SystemSketch.SketchedFault;
-import dsqlsim.yaml.Quantity;
 import dsqlsim.scenario.OpenFinding;
+import dsqlsim.yaml.Quantity;
 import dsqlsim.yaml.YamlMap;
 import java.util.ArrayList;
 import java.util.Comparator;

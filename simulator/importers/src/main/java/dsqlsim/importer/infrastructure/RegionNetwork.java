@@ -43,6 +43,7 @@ record RegionNetwork(SystemSketch sketch) {
                 .map(each -> AuroraSettings.instancesOf(each, sketch.inventory))
                 .allMatch(instances -> !instances.isEmpty()
                         && instances.stream()
-                                .allMatch(each -> each.get("publicly_accessible").is("true")));
+                                .allMatch(
+                                        each -> each.get("publicly_accessible").is("true")));
     }
 }

@@ -174,7 +174,8 @@ final class TopologyParser {
     void checkCopyRegions(boolean used, Cursor topology) {
         if (hasCopyRegions() && !used) {
             copyRegions.reject("expected one region for " + dsql(false).name() + ", not " + regionCount
-                    + "; for one cluster in several regions, set 'architecture: " + dsql(true).name()
+                    + "; for one cluster in several regions, set 'architecture: "
+                    + dsql(true).name()
                     + "'. Otherwise further regions need clients, or the setting backup.copy-to");
             topology.markIncomplete();
         }

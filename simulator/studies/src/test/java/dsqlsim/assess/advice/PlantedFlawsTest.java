@@ -216,7 +216,8 @@ class PlantedFlawsTest {
         List<String> rows = flaws.stream().map(PlantedFlaw::row).toList();
         Campaign.running(flaws.toString());
         Scenario flawed = PlantedFlaw.plant(Campaign.input("sound.yaml", sound), flaws);
-        Campaign.input("flawed.yaml", SystemFile.of(AssessmentRequest.of(flawed)).text());
+        Campaign.input(
+                "flawed.yaml", SystemFile.of(AssessmentRequest.of(flawed)).text());
         assertThat(unmet(sound, rows)).as("the sound system").isEmpty();
 
         AssessmentFiles files = assess(flawed, rows);

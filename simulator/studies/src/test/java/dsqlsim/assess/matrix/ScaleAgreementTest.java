@@ -195,8 +195,8 @@ class ScaleAgreementTest {
     void aFewHotRowsKeepTheirContention() {
         SoftAssertions softly = new SoftAssertions();
         for (int number : Campaign.seeds(1)) {
-            Scenario real = Assessments.read(
-                    Campaign.input("scenario.yaml", ScaleCell.withHotRows(number).text()));
+            Scenario real = Assessments.read(Campaign.input(
+                    "scenario.yaml", ScaleCell.withHotRows(number).text()));
             StateFigures full = normalState(real);
             StateFigures model = normalState(ScaleModel.of(real).apply(real, RunFidelity.SCALED));
             double attempts = (double) full.attempts();

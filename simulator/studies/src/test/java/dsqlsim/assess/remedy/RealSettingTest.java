@@ -98,8 +98,8 @@ class RealSettingTest {
                         unreal.add(system.architecture().name() + ": " + text
                                 + FileEdits.values(system, after).keySet());
                     }
-                    List<AssessmentRequest> review = List.of(
-                            AssessmentRequest.of(system.scenario()), AssessmentRequest.of(after.scenario()));
+                    List<AssessmentRequest> review =
+                            List.of(AssessmentRequest.of(system.scenario()), AssessmentRequest.of(after.scenario()));
                     assertThat(ComparableDesigns.differences(review, true))
                             .as("a review of a file and its remedy: %s", text)
                             .isEmpty();
