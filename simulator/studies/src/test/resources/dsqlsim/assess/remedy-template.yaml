@@ -4,6 +4,8 @@ Conditions:
   Away: !Not [!Condition Home]
   Always: !Equals [a, a]
   Never: !Equals [a, b]
+  # A routing control has no interval and no threshold.
+  Probes: !Equals [<checks=HTTPS>, HTTPS]
 Resources:
   Dsql: {Type: 'AWS::DSQL::Cluster', Condition: <Dsql=Never>}
   Rds:
@@ -91,8 +93,8 @@ Resources:
       HealthCheckConfig:
         Type: <checks=HTTPS>
         FullyQualifiedDomainName: !GetAtt Balancer.DNSName
-        RequestInterval: <RequestInterval=30>
-        FailureThreshold: <FailureThreshold=3>
+        RequestInterval: !If [Probes, <RequestInterval=30>, !Ref AWS::NoValue]
+        FailureThreshold: !If [Probes, <FailureThreshold=3>, !Ref AWS::NoValue]
   Record:
     Type: AWS::Route53::RecordSet
     Condition: <Route=Never>
