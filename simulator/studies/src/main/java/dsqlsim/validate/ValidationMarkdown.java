@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 /** Validation results as Markdown. The manual shows the summary and the field table. */
 public final class ValidationMarkdown {
     /** The versions of the earlier models whose measurements the manual can hold. A stored row names only its model. */
-    private static final Map<String, String> RELEASED_MODELS =
-            Map.of("a409626629a7", "0.10.0", "ed6547df76ad", "0.12.0", "d56bb75a45c9", "0.13.0");
+    private static final Map<String, String> RELEASED_MODELS = Map.of(
+            "a409626629a7", "0.10.0", "ed6547df76ad", "0.12.0", "d56bb75a45c9", "0.13.0", "45239e5d42e0", "0.14.0");
 
     private static final String NONE = "-";
     private static final String UNBIASED = "within 10 %";
