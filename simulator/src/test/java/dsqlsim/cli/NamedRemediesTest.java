@@ -60,6 +60,15 @@ class NamedRemediesTest {
         assertThat(summary(text + "  " + line).status()).isNotEqualTo(PassStatus.NO_OBJECTIVES);
     }
 
+    @Test
+    @Tag("slow")
+    void aRunWithoutAFaultAlsoGetsALineThatGivesAVerdict() {
+        String line = "expect: [abort-rate < 5%]";
+
+        assertThat(summary(TEXT).headline()).contains("add '" + line + "'");
+        assertThat(summary(TEXT + line).status()).isNotEqualTo(PassStatus.NO_OBJECTIVES);
+    }
+
     @ParameterizedTest
     @Tag("slow")
     @ValueSource(strings = {"two-region zone", "two region AZ", "multi-region AZ loss"})

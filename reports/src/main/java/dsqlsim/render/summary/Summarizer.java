@@ -218,7 +218,7 @@ public final class Summarizer {
                 .distinct()
                 .toList();
         return lines.isEmpty()
-                ? ""
+                ? " For a verdict, add 'expect: [abort-rate < 5%]' with your limit."
                 : " No objective applies: under 'objectives', add " + Words.listed(lines) + " with your limits.";
     }
 
