@@ -101,8 +101,10 @@ public final class InitCommand implements Callable<Integer> {
         }
         Path target = InputFiles.path(name != null ? name : "scenario.yaml");
         write(target, starter());
-        String quoted = Terminal.safe(Reproduction.quoted(target.toString()));
+        String argument = (target.toString().startsWith("-") ? "./" : "") + target;
+        String quoted = Terminal.safe(Reproduction.quoted(argument));
         Output out = new Output(spec);
+        out.line("Only the database fails. A failover of your application's servers can take much longer.");
         out.line("Replace the values marked EXAMPLE. Then simulate its failure, or assess every zone and region:");
         out.line("  " + Terminal.command() + " run " + quoted);
         out.line("  " + Terminal.command() + " assess " + quoted + " --only zone,region --until matrix");

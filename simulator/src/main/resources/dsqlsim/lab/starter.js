@@ -7,11 +7,16 @@ const FIELDS = ['regions', 'load', 'failure', 'rto', 'rpo'];
 /** Fills the form's lists from the answer to `regions`. `open` receives the text of each scenario that the form writes. */
 export function showStarter({regions, sets}, open) {
   const option = ({name, city}) => make('option', `${name} (${city})`, '', {value: name});
-  const peers = regions.filter(({name}) => sets.some(set => [...set.documented, ...set.assumed].includes(name)));
+  const setOf = name => sets.map(set => [...set.documented, ...set.assumed]).find(members => members.includes(name));
+  const peers = regions.filter(({name}) => setOf(name));
   const [first, second, third] = ['starter-regions', 'starter-second', 'starter-third'].map($);
   first.append(...regions.filter(each => each.dsql).map(option));
   for (const each of [second, third]) each.append(...peers.map(option));
   [first.value, second.value] = ['us-east-1', 'us-east-2'];
+
+  // Until the user chooses a second region, it is a neighbour that can form a cluster with the first, or none.
+  first.onchange = () => second.value = setOf(first.value)?.find(name => name !== first.value && name !== third.value) ?? '';
+  second.onchange = () => first.onchange = null;
 
   $('starter').oninput = () => showProblems({});
   $('starter').onsubmit = async event => {

@@ -52,6 +52,7 @@ class StarterTest {
         Path file = folder.resolve("my system.yml");
         assertThat(run("init", file.toString())).isZero();
         assertThat(printed.toString())
+                .contains("Only the database fails.")
                 .contains("dsqlsim run '" + file + "'\n")
                 .contains("dsqlsim assess '" + file + "' --only zone,region --until matrix\n");
         assertThat(folder.resolve("dsqlsim.schema.json")).exists();
@@ -87,6 +88,7 @@ class StarterTest {
             @a.yaml --regions us-east-1,us-east-1          | --regions: us-east-1 is given twice
             @a.yaml --regions us-east-1,sa-east-1          | no multi-region DSQL clusters in sa-east-1
             @a.yaml --regions a,b,c,d                      | --regions: expected one, two or three regions
+            @a.yaml --regions us-east-1,,us-east-2         | --regions: expected one, two or three regions
             @a.yaml --load 50                              | --load: expected
             @a.yaml --load 2M/s                            | --load:
             @a.yaml --rto 30                               | --rto: expected
@@ -149,6 +151,18 @@ class StarterTest {
                 assertThat(result.faults().getFirst().noEffect()).as(text).isNull();
             }
         }
+    }
+
+    /** The starter passes only because its application survives, so its question must say that. */
+    @Test
+    @Tag("slow")
+    void theQuestionStatesTheAssumptionThatDecidesTheVerdict() {
+        String text = OneSeed.scenario(new StarterFile(null, "2/s", null, null, null).text());
+        String advised = text.replaceFirst("application: external .*(\\{standby: .*}).*", "application: $1");
+
+        assertThat(text).containsPattern("question: Does the database .* the application survives");
+        assertThat(PassStatus.of(Dsqlsim.yaml(text).run().result())).isEqualTo(PassStatus.PASS);
+        assertThat(PassStatus.of(Dsqlsim.yaml(advised).run().result())).isEqualTo(PassStatus.FAIL);
     }
 
     /** One region survives the loss of a zone, but not its own. */

@@ -4,11 +4,11 @@ import dsqlsim.yaml.YamlMap;
 import java.util.List;
 import java.util.Locale;
 
-/** The failures that a starter scenario can have. Each hits the first region, where the clients are. */
+/** The failures that a starter scenario can have. A place that fails is in the region of the clients. */
 public enum StarterFailure {
-    ZONE("a zone is lost"),
-    REGION("a region is lost"),
-    PARTITION("the network is partitioned"),
+    ZONE("it loses a zone, but the application survives"),
+    REGION("it loses a region, but the application survives"),
+    PARTITION("its network is partitioned, but the application's is not"),
     LEADER("a leader crashes"),
     CLOCK("clocks lose synchronization"),
     HOT_ROW("one row becomes hot");

@@ -57,7 +57,7 @@ public record StarterFile(
 
     private Optional<String> regionsProblem() {
         List<String> names = regionNames();
-        if (names.isEmpty() || names.size() > PEERS_MAX) {
+        if (names.isEmpty() || names.contains("") || names.size() > PEERS_MAX) {
             return Optional.of("expected one, two or three regions, such as us-east-1,us-east-2");
         }
         for (int i = 0; i < names.size(); i++) {
@@ -97,13 +97,11 @@ public record StarterFile(
         objectives.get("region").note(mark(rpo) + "rpo is the longest acceptable span of lost commits");
         return new YamlMap()
                 .put("dsqlsim", 1)
-                .put("question", "Does the system meet its objectives when " + chosen.clause + "?")
+                .put("question", "Does the database meet the objectives when " + chosen.clause + "?")
                 .put("duration", several || chosen != StarterFailure.REGION ? duration() : null)
                 .put("topology", topology(system))
                 .put("workload", new YamlList().add(workload(system)))
-                .put(
-                        "faults",
-                        new YamlList().add(chosen.fault(names)).note("for 'run'; 'assess' adds the standard failures"))
+                .put("faults", new YamlList().add(chosen.fault(names)).note("for 'run'; 'assess' adds the standard failures"))
                 .put("objectives", objectives)
                 .comment("Replace each value marked EXAMPLE with that of your system.")
                 .toString();
@@ -125,14 +123,12 @@ public record StarterFile(
 
     private YamlMap workload(DecisionFile system) {
         List<String> names = system.regions();
+        String application = EXAMPLE + "your servers never fail; to include them, write {standby: "
+                + (names.size() > 1 ? names.get(1) : "none") + "} and raise duration";
         YamlMap workload = system.workload(names.getFirst(), or(load, "20/s"))
                 .put("name", "app")
                 .remove("region")
-                .put(
-                        "application",
-                        YamlNode.of("external")
-                                .note(EXAMPLE + "only the database fails; with {standby: "
-                                        + (names.size() > 1 ? names.get(1) : "none") + "}, the application fails too"));
+                .put("application", YamlNode.of("external").note(application));
         workload.get("arrivals").note(mark(load) + "the rate of all transactions");
         workload.get("transactions").note(EXAMPLE + "the rows that each type reads and writes; weight is its share");
         workload.get("keys").note(EXAMPLE + "the rows in use; fewer rows conflict more");
