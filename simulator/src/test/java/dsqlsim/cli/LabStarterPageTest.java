@@ -73,12 +73,13 @@ class LabStarterPageTest {
     @Test
     void theSecondRegionFitsTheFirstUntilTheUserChoosesIt() {
         open(1280);
-        Map.of("us-east-2", "us-east-1", "eu-west-1", "eu-.+", "ap-southeast-2", "").forEach((first, second) -> {
-            choose("starter-regions", first);
-            assertThat(element("starter-second").getDomProperty("value"))
-                    .matches(second)
-                    .isNotEqualTo(first);
-        });
+        Map.of("us-east-2", "us-east-1", "eu-west-1", "eu-.+", "ap-southeast-2", "")
+                .forEach((first, second) -> {
+                    choose("starter-regions", first);
+                    assertThat(element("starter-second").getDomProperty("value"))
+                            .matches(second)
+                            .isNotEqualTo(first);
+                });
 
         choose("starter-second", "us-west-2");
         choose("starter-regions", "eu-west-3");

@@ -101,7 +101,9 @@ public record StarterFile(
                 .put("duration", several || chosen != StarterFailure.REGION ? duration() : null)
                 .put("topology", topology(system))
                 .put("workload", new YamlList().add(workload(system)))
-                .put("faults", new YamlList().add(chosen.fault(names)).note("for 'run'; 'assess' adds the standard failures"))
+                .put(
+                        "faults",
+                        new YamlList().add(chosen.fault(names)).note("for 'run'; 'assess' adds the standard failures"))
                 .put("objectives", objectives)
                 .comment("Replace each value marked EXAMPLE with that of your system.")
                 .toString();
