@@ -18,6 +18,8 @@ import dsqlsim.report.Verdict;
 import dsqlsim.run.Runs;
 import dsqlsim.run.play.Options;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,7 @@ class RowObjectivesTest {
 
     @Test
     @Tag("long")
+    @Searched(SearchArea.OTHER)
     void aRowRunsAsIfItsTypeHadItsLimitsAndOtherRowsKeepTheirs() {
         for (UserSystem generated : UserSystem.sequence(6)) {
             String text = generated.withFault() + UserSystem.objectives("rto: 1h, rpo: 5s, within: 2s");
