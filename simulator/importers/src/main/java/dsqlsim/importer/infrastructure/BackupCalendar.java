@@ -10,6 +10,9 @@ import java.util.Map;
 final class BackupCalendar {
     static final int NEVER = Integer.MAX_VALUE;
 
+    /** The calendar's first jobs have no earlier jobs to overlap, so their gaps do not count. The same dates recur in its last year. */
+    private static final int STEADY_FROM_MINUTE = 60 * 24 * 60;
+
     /**
      * The jobs of one rule. Each starts at some time within its start window.
      *
@@ -87,7 +90,9 @@ final class BackupCalendar {
         for (int i = jobs.length - 1; i > 0; i--) {
             nextStart = Math.min(nextStart, (int) jobs[i]);
             int previous = (int) (jobs[i - 1] >> Integer.SIZE);
-            if (previous < jobs[i] >> Integer.SIZE && nextStart <= BackupSchedule.END) {
+            if (previous >= STEADY_FROM_MINUTE
+                    && previous < jobs[i] >> Integer.SIZE
+                    && nextStart <= BackupSchedule.END) {
                 longest = Math.max(longest, nextStart - previous);
             }
         }

@@ -108,6 +108,19 @@ class BackupScheduleTest {
         }
     }
 
+    /** The job of 20:00 always displaces that of 1:00, so the job of 3:00 runs, and starts by 9:00. */
+    @Test
+    @Tag("slow")
+    void theFirstDayOfTheCalendarAddsNoGap() {
+        List<BackupSeries> rules = List.of(
+                series("cron(0 9,20 * * ? *)", "UTC", 360, 3),
+                series("cron(0 1 * * ? *)", "UTC", 360, 2),
+                series("cron(0 3 * * ? *)", "UTC", 360, 1),
+                series("cron(0 17 * * ? *)", "UTC", 60, 1));
+        assertThat(BackupCalendar.longestGap(BackupCalendar.withoutOverlaps(rules)))
+                .isEqualTo(13 * 60);
+    }
+
     @Test
     void aRateDoesNotFillTheGapOfAnotherRule() {
         assertThat(BackupCalendar.longestGap(
