@@ -111,10 +111,14 @@ class CorrectedInputsTest {
                         "outages-of-a-packet-loss",
                         "run",
                         "--no-checks",
+                        // This seed has an outage of under 2 s in each half. The detector's probes would change the
+                        // draws.
+                        "--seed=55",
+                        "--set=health.detector=off",
                         "--set",
                         faults.replace("[{", "[{id: f10, ").formatted(loss)))
                 .startsWith("FAIL")
-                .contains("2.8 s");
+                .contains("2.61 s");
     }
 
     @Test

@@ -36,6 +36,7 @@ class DividedFaultsTest {
         assertThat(LoggedRun.rto(result.faults().get(1).rto())).isCloseTo(18, within(1.0));
     }
 
+    /** With this seed, the outage lasts from 10.5 s to 18.4 s. The detector's probes would change the draws. */
     @ParameterizedTest
     @ValueSource(strings = {"16.2s", "40s"})
     void aHarmlessFaultRemovesNoPauseFromAnOutage(String at) throws InvalidScenario {
@@ -43,10 +44,10 @@ class DividedFaultsTest {
                   - {at: 10s, for: 9s, impair: {between: [us-east-1, us-east-1], loss: 9%}}
                   - {at: AT, for: 1s, dns: {what: stale, target: us-east-1}}
                 objectives: {region: {rto: 6s, within: 1s}}
-                """.replace("AT", at), "seed=3");
+                """.replace("AT", at), "seed=2", "health.detector=off");
 
         assertThat(PassStatus.of(result)).isEqualTo(PassStatus.FAIL);
-        assertThat(LoggedRun.rto(result.faults().get(0).rto())).isCloseTo(7.14, within(0.1));
+        assertThat(LoggedRun.rto(result.faults().get(0).rto())).isCloseTo(7.9, within(0.1));
     }
 
     @ParameterizedTest

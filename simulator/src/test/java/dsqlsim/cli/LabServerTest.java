@@ -77,7 +77,9 @@ class LabServerTest {
         assertThat(checked.get(0).at("/answer/problems/0/line").asInt()).isEqualTo(6);
         List<JsonNode> run = ask("run", TEXT);
         assertThat(run).hasSizeGreaterThan(10);
-        assertThat(run).filteredOn(line -> !line.at("/event/first").isMissingNode()).hasSize(1);
+        assertThat(run)
+                .filteredOn(line -> !line.at("/event/first").isMissingNode())
+                .hasSize(1);
         assertThat(run.subList(0, run.size() - 1))
                 .filteredOn(line -> !line.has("event"))
                 .allSatisfy(line -> assertThat(line.get("progress").asDouble()).isBetween(0.0, 1.0));
