@@ -206,19 +206,23 @@ public final class FaultExperiments {
         return follows && (undecided || repeated.isWorseThan(measured)) ? repeated : measured;
     }
 
+    /** A doubt about one part does not matter, because the sum counts only proven downtime. */
     private FaultRecovery withEarlierParts(int fault, FaultRecovery own) {
         RunOutages run = main.get(fault);
-        if (own.provenNanos() == 0 || !own.isWithinObjective()) {
+        if (own.provenNanos() == 0 || isProvenMiss(fault, own)) {
             return own;
         }
         List<Injection> parts = ContinuedCharges.partsUpTo(
                 run.injectionsOf(fault).get(0), run.origins().get(0).profile().windows());
-        if (parts.size() == 1
-                || parts.stream().skip(1).anyMatch(each -> !of(each.fault()).isWithinObjective())) {
+        if (parts.size() == 1 || parts.stream().skip(1).anyMatch(each -> isProvenMiss(each.fault(), of(each.fault())))) {
             return own;
         }
         FaultRecovery sum = FaultRecovery.of(run, fault, Set.of(), new ContinuedCharges(parts, contributions));
-        return sum.provenNanos() > plan.faults().get(fault).rtoNanos() ? sum : own;
+        return isProvenMiss(fault, sum) ? sum : own;
+    }
+
+    private boolean isProvenMiss(int fault, FaultRecovery recovery) {
+        return recovery.provenNanos() > plan.faults().get(fault).rtoNanos();
     }
 
     /** Charges a fault with every outage of the run as written that ended after its start. Another fault may have ended one early. */
