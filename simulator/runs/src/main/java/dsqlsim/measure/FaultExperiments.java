@@ -214,7 +214,8 @@ public final class FaultExperiments {
         }
         List<Injection> parts = ContinuedCharges.partsUpTo(
                 run.injectionsOf(fault).get(0), run.origins().get(0).profile().windows());
-        if (parts.size() == 1 || parts.stream().skip(1).anyMatch(each -> isProvenMiss(each.fault(), of(each.fault())))) {
+        if (parts.size() == 1
+                || parts.stream().skip(1).anyMatch(each -> isProvenMiss(each.fault(), of(each.fault())))) {
             return own;
         }
         FaultRecovery sum = FaultRecovery.of(run, fault, Set.of(), new ContinuedCharges(parts, contributions));
