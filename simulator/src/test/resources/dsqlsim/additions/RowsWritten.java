@@ -8,7 +8,7 @@ import java.util.List;
 /** The rows that committed transactions wrote. */
 final class RowsWritten {
     static final List<Metric> ALL =
-            List.of(Metric.of("rows-written", Unit.COUNT, "rows that committed transactions wrote", part ->
+            List.of(Metric.of(MetricName.ROWS_WRITTEN, Unit.COUNT, "rows that committed transactions wrote", part ->
                             (double) part.tally().rowsWritten)
                     .by(Argument.REGION_OR_WORKLOAD)
                     .compared("rows written", Topic.TRANSACTIONS));

@@ -130,8 +130,7 @@ public final class Summarizer {
                 result.faults(),
                 result.workloads(),
                 result.expectations(),
-                result.safety(),
-                result.metrics());
+                result.safety(), result.limits(), result.metrics());
         List<SummaryLine> lines = inputs();
         result.faults().stream()
                 .filter(each -> each.objective() != null)

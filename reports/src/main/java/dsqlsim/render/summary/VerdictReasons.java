@@ -48,6 +48,11 @@ public final class VerdictReasons {
         reasons.addAll(uncovered(result));
         reasons.addAll(expectations(result, Verdict.MISSED::equals));
         reasons.addAll(figures.failedObjectives(false));
+        result.limits().stream()
+                .filter(each -> each.isOfAbsentFault(result.faults()) && each.verdict() == Verdict.UNKNOWN)
+                .map(each -> "Objective not verified: the fault " + each.limit().subject() + " did not occur.")
+                .distinct()
+                .forEach(reasons::add);
         reasons.addAll(expectations(result, Verdict.UNKNOWN::equals));
         StudySummary runs = result.replications().summary();
         if (runs != null
@@ -75,7 +80,7 @@ public final class VerdictReasons {
             return Optional.empty();
         }
         boolean judged = runs.status() == RunStatus.PASS
-                || !result.expectations().isEmpty()
+                || !result.expectations().isEmpty() || !result.limits().isEmpty()
                 || result.faults().stream().anyMatch(each -> each.objective() != null);
         int failed = runs.status() == RunStatus.FAIL ? runs.alike() : 0;
         List<String> parts = new ArrayList<>();

@@ -1,5 +1,6 @@
 package dsqlsim.report;
 
+import dsqlsim.report.Caveat.CaveatEffect;
 import dsqlsim.report.Confirmation.ConfirmedLimit;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.StatedLimit.LimitForm;
@@ -12,7 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the verdicts of a {@link Confirmation} in place of the passes of the stated runs. No figure changes. */
+/** Adds the caveat of a {@link Confirmation} to each limit that the stated runs have judged. No figure changes. */
 public record ConfirmedVerdicts(Confirmation confirmation) {
 
     /** Returns a result with the confirmed verdicts. The caller decides whether the result also lists the confirmation. */
@@ -29,6 +30,7 @@ public record ConfirmedVerdicts(Confirmation confirmation) {
         return stated.toBuilder()
                 .faults(stated.faults().stream().map(this::in).toList())
                 .expectations(in(stated.expectations()))
+                .limits(stated.limits().stream().map(each -> each.with(verdict(each.limit(), each.verdict()))).toList())
                 .verdict(VerdictRules.replications(
                         List.of(stated.verdict(), VerdictRules.runVerdict(false, confirmation.verdict()))))
                 .doubts(doubts)
@@ -63,37 +65,44 @@ public record ConfirmedVerdicts(Confirmation confirmation) {
     }
 
     public List<ExpectationResult> in(List<ExpectationResult> stated) {
-        return stated.stream()
-                .map(each -> failed(StatedLimit.expectation(each.text()))
-                        .map(limit -> withVerdict(each, limit))
-                        .orElse(each))
-                .toList();
+        return stated.stream().map(this::in).toList();
     }
 
-    private static ExpectationResult withVerdict(ExpectationResult of, ConfirmedLimit limit) {
-        String found = Figures.value(of.worst() == null ? of.value() : of.worst(), of.unit()) + ", but "
-                + ConfirmationText.briefReason(limit);
-        return new ExpectationResult(
-                of.text(), of.value(), limit.verdict(), of.line(), of.unit(), found, null, of.worst(), of.runs());
+    private ExpectationResult in(ExpectationResult of) {
+        StatedLimit limit = StatedLimit.expectation(of.text());
+        Caveat decisive = VerdictRules.weigh(of.verdict(), caveats(limit)).decisive();
+        if (decisive == null) {
+            return of;
+        }
+        String found = Figures.value(of.worst() == null ? of.value() : of.worst(), of.unit()) + ", but " + decisive.reason();
+        return new ExpectationResult(of.text(), of.value(), verdict(limit, of.verdict()), of.line(), of.unit(), found, null, of.worst(), of.runs());
     }
 
     private FaultResult in(FaultResult fault) {
-        Optional<ConfirmedLimit> rto = failed(new StatedLimit(LimitForm.RTO, fault.id()));
-        Optional<ConfirmedLimit> rpo = failed(new StatedLimit(LimitForm.RPO, fault.id()));
-        if (rto.isEmpty() && rpo.isEmpty()) {
+        StatedLimit rto = new StatedLimit(LimitForm.RTO, fault.id());
+        StatedLimit rpo = new StatedLimit(LimitForm.RPO, fault.id());
+        ObjectiveResult stated = fault.objective();
+        if (stated == null || (failed(rto).isEmpty() && failed(rpo).isEmpty())) {
             return fault;
         }
-        ObjectiveResult stated = fault.objective();
-        FaultEvidence evidence = fault.findings().evidence();
-        return fault.withDetail(each -> each.evidence(evidence.withDoubts(
-                        rto.map(ConfirmedLimit::doubt).orElse(evidence.rtoDoubt()),
-                        rpo.map(ConfirmedLimit::doubt).orElse(evidence.rpoDoubt()))))
-                .judged(VerdictRules.withVerdicts(
-                        stated, verdict(rto, stated.rtoVerdict()), verdict(rpo, stated.rpoVerdict())));
+        FaultResult doubted = fault;
+        for (StatedLimit half : List.of(rto, rpo)) {
+            Optional<RunDoubt> doubt = failed(half).map(ConfirmedLimit::doubt);
+            if (doubt.isPresent()) {
+                doubted = doubted.withDoubt(half.kind(), doubt.get());
+            }
+        }
+        return doubted.judged(VerdictRules.withVerdicts(stated, verdict(rto, stated.rtoVerdict()), verdict(rpo, stated.rpoVerdict())));
     }
 
-    private static @Nullable Verdict verdict(Optional<ConfirmedLimit> confirmed, @Nullable Verdict stated) {
-        return confirmed.map(ConfirmedLimit::verdict).orElse(stated);
+    private @Nullable Verdict verdict(StatedLimit limit, @Nullable Verdict stated) {
+        return stated == null ? null : VerdictRules.weigh(stated, caveats(limit)).verdict();
+    }
+
+    private List<Caveat> caveats(StatedLimit limit) {
+        return failed(limit).stream()
+                .map(each -> new Caveat(each.verdict() == Verdict.MISSED ? CaveatEffect.MISS : CaveatEffect.NO_PASS, ConfirmationText.briefReason(each), null))
+                .toList();
     }
 
     private Optional<ConfirmedLimit> failed(StatedLimit limit) {

@@ -3,6 +3,7 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dsqlsim.vocabulary.MetricKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -80,7 +81,7 @@ public record ExpectationResult(
     private static Double worst(List<ExpectationResult> runs, Verdict verdict) {
         String text = runs.get(0).text;
         boolean lowIsWorse = text.contains(">")
-                || (text.contains("==") && text.matches("\\s*(availability|throughput|cache-hit-ratio).*"));
+                || (text.contains("==") && MetricKey.parse(text.split("[ (=]", 2)[0]).filter(each -> each.name().isHigherBetter()).isPresent());
         return runs.stream()
                 .filter(each -> each.value != null)
                 .max(Comparator.comparing((ExpectationResult each) -> each.verdict == verdict)

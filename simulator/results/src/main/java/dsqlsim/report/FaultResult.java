@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.FaultEvidence.EvidenceGap;
+import dsqlsim.report.StatedLimit.LimitForm;
 import dsqlsim.text.Figures;
 import dsqlsim.words.Words;
 import java.util.List;
@@ -130,6 +131,12 @@ public record FaultResult(
         return objective == null
                 ? this
                 : withDetail(each -> each.evidence(detail.evidence().with(gap)));
+    }
+
+    /** Returns this fault with a doubt about one half of its objective, or without one for null. */
+    public FaultResult withDoubt(LimitForm half, RunDoubt doubt) {
+        FaultEvidence old = detail.evidence();
+        return withDetail(each -> each.evidence(half == LimitForm.RTO ? old.withDoubts(doubt, old.rpoDoubt()) : old.withDoubts(old.rtoDoubt(), doubt)));
     }
 
     /** Returns this fault with the evidence that its outage never ends. It must have an objective. */

@@ -34,6 +34,7 @@ import java.util.Optional;
  * @param events elections, evictions, reroutes, alarms, operations and faults, in the order of time
  * @param safety the verdict and the evidence of each safety check
  * @param expectations the verdict and the value of each expectation
+ * @param limits each half of an objective and each expectation, with what it limits; left out up to 0.14.0
  * @param timeline the time series, the latency heat maps and the changes of the topology
  * @param assumptions the model parameters that the run used or the scenario set
  * @param replications the distributions over the runs of {@code repeat}, and the worst outage of each fault
@@ -67,6 +68,7 @@ import java.util.Optional;
     "events",
     "safety",
     "expectations",
+    "limits",
     "timeline",
     "cost",
     "assumptions",
@@ -104,7 +106,8 @@ public record RunResult(
         @JsonInclude(JsonInclude.Include.NON_NULL) ScalingResult scaling,
         @JsonInclude(JsonInclude.Include.NON_NULL) BaselineOutcome baseline,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RunDoubt> doubts,
-        @JsonInclude(JsonInclude.Include.NON_NULL) Confirmation confirmation) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) Confirmation confirmation,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LimitResult> limits) {
     /** The version of the result file that this program writes. */
     public static final int FORMAT = 1;
 
@@ -124,6 +127,7 @@ public record RunResult(
         assumptions = Frozen.list(assumptions);
         warnings = Frozen.list(warnings);
         doubts = Frozen.list(doubts);
+        limits = Frozen.list(limits);
     }
 
     /** Returns an empty builder. */
@@ -134,6 +138,15 @@ public record RunResult(
     /** Returns the answer of {@code run --baseline}; empty if the run had no baseline. */
     public Optional<BaselineAnswer> baselineAnswer() {
         return Optional.ofNullable(baseline).map(BaselineOutcome::answer);
+    }
+
+    /** Returns the verdict on a limit; null if the result does not judge it. */
+    public Verdict verdictOn(StatedLimit limit) {
+        return limits.stream()
+                .filter(each -> each.limit().equals(limit))
+                .findFirst()
+                .map(LimitResult::verdict)
+                .orElseGet(() -> limit.verdictIn(expectations, faults, workloads));
     }
 
     /** Returns the command that shows the verdict in one run: that of the worst seed after a failed confirmation. */

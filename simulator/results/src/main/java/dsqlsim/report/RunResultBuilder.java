@@ -45,6 +45,7 @@ public final class RunResultBuilder {
     private BaselineOutcome baseline;
     private List<RunDoubt> doubts = List.of();
     private Confirmation confirmation;
+    private List<LimitResult> limits = List.of();
 
     RunResultBuilder() {}
 
@@ -76,6 +77,7 @@ public final class RunResultBuilder {
         baseline = original.baseline();
         doubts = original.doubts();
         confirmation = original.confirmation();
+        limits = original.limits();
     }
 
     public RunResultBuilder confirmation(Confirmation value) {
@@ -237,6 +239,12 @@ public final class RunResultBuilder {
         return this;
     }
 
+    /** Sets the limits. Each shows the verdict of its expectation or its fault, if the result has that. */
+    public RunResultBuilder limits(List<LimitResult> value) {
+        limits = value;
+        return this;
+    }
+
     public RunResult build() {
         return new RunResult(
                 format,
@@ -264,7 +272,6 @@ public final class RunResultBuilder {
                 contention,
                 scaling,
                 baseline,
-                doubts,
-                confirmation);
+                doubts, confirmation, limits.stream().map(each -> each.asIn(expectations, faults)).toList());
     }
 }

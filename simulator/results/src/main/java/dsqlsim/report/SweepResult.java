@@ -6,10 +6,11 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dsqlsim.report.Replications.Interval;
 import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.RunResult.ScenarioSource;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricKind;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * A parameter study: the content of the file that {@code sweep} writes, format 1. If the runs are estimates, the file also
@@ -112,8 +113,6 @@ public record SweepResult(
 
             @JsonInclude(JsonInclude.Include.NON_NULL) StudySummary summary,
             @JsonInclude(JsonInclude.Include.NON_NULL) Confirmation confirmation) {
-        private static final Pattern LOSS_METRIC = Pattern.compile("(rpo|overwritten)( during .*)?");
-
         public Point {
             values = Frozen.map(values);
             scalars = Frozen.list(scalars);
@@ -136,7 +135,7 @@ public record SweepResult(
         /** Returns true if a run ended before the downtime or data loss that a metric measures was final. */
         public boolean isLowerBound(String metric) {
             return series().isOpen(metric)
-                    || (openLosses > 0 && LOSS_METRIC.matcher(metric).matches());
+                    || (openLosses > 0 && MetricKey.hasKind(metric, MetricKind.DATA_LOSS));
         }
 
         /** The scalar of a name, or null. */

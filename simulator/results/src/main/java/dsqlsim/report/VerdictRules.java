@@ -1,25 +1,28 @@
 package dsqlsim.report;
 
-import dsqlsim.report.Extent.ExtentKind;
-import dsqlsim.report.FaultEvidence.EvidenceGap;
+import dsqlsim.report.Caveat.CaveatEffect;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
-import dsqlsim.text.Figures;
+import dsqlsim.report.StatedLimit.LimitForm;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides PASS, FAIL and UNKNOWN. Other code collects facts, and passes them to these pure methods. Start at {@link #faults}.
+ * Decides PASS, FAIL and UNKNOWN. Other code collects facts, and passes them to these pure methods. Start at {@link #judge}, which gives
+ * each {@link Limit} its verdict. To add a rule, return a {@link Caveat} from {@link FaultCaveats} if it follows from one fault, or else
+ * from {@code RunCaveatRules}.
  *
- * <p>There are four levels: a measurement against a limit, a fault, a run, and a choice between architectures. Each level combines the
+ * <p>There are four levels: a limit, a fault, a run, and a choice between architectures. Each level combines the
  * verdicts below it with {@link #worst}. A null verdict means that there is nothing to judge.
  */
 public final class VerdictRules {
@@ -42,17 +45,50 @@ public final class VerdictRules {
         return worst(Arrays.asList(one, other));
     }
 
-    // ---- measurements
+    // ---- limits
 
-    /** Judges a duration against a limit in seconds. It is unknown if the limit lies within the range, and null without a limit. */
+    /**
+     * The verdict on one limit.
+     *
+     * @param decisive the caveat that gave the verdict; null if the figure did
+     */
+    public record LimitVerdict(Verdict verdict, @Nullable Caveat decisive) {}
+
+    /** Judges a limit by its figure and its caveats. The order of the caveats decides only which reason is shown. */
+    public static LimitVerdict judge(LimitEvidence evidence) {
+        return weigh(compare(evidence.limit(), evidence.range()), evidence.caveats());
+    }
+
+    /** Applies caveats to the verdict of a figure, or to that of the stated runs. No caveat can give a pass. */
+    static LimitVerdict weigh(Verdict measured, List<Caveat> caveats) {
+        return caveats.stream()
+                .filter(each -> each.effect() != CaveatEffect.NO_PASS || measured == Verdict.MET)
+                .min(Comparator.comparing(Caveat::effect))
+                .map(each -> new LimitVerdict(each.effect() == CaveatEffect.MISS ? Verdict.MISSED : Verdict.UNKNOWN, each))
+                .orElse(new LimitVerdict(measured, null));
+    }
+
+    /** Compares a figure with a limit. The verdict is unknown without a figure, and unless all values of its range agree. */
+    public static Verdict compare(Limit limit, @Nullable MeasuredRange range) {
+        return range == null ? Verdict.UNKNOWN : compare(limit.comparator(), limit.bound(), range);
+    }
+
+    private static Verdict compare(LimitComparator comparator, double bound, MeasuredRange range) {
+        boolean holds = comparator.holds(range.least(), bound);
+        boolean inside = range.least() < bound && bound < range.most();
+        if (inside || holds != comparator.holds(range.most(), bound)) {
+            return Verdict.UNKNOWN;
+        }
+        return holds ? Verdict.MET : Verdict.MISSED;
+    }
+
+    /** Compares a duration with an upper bound in seconds. It is unknown if the bound lies within the range, and null without a bound. */
     public static Verdict limit(Double allowed, MeasuredRange measured) {
         if (allowed == null) {
             return null;
         }
-        if (measured.least() > allowed) {
-            return Verdict.MISSED;
-        }
-        return measured.most() <= allowed ? Verdict.MET : Verdict.UNKNOWN;
+        // A drill's bounds can cross, and then the proven one counts.
+        return compare(LimitComparator.AT_MOST, allowed, measured.max(MeasuredRange.exactly(measured.least())));
     }
 
     /** Compares the bounds of a measurement with an objective. {@link #faults} also considers the other facts about a fault. */
@@ -87,88 +123,29 @@ public final class VerdictRules {
     public static List<FaultResult> faults(List<FaultResult> faults, RunRole role) {
         List<FaultResult> judged = new ArrayList<>();
         for (FaultResult fault : faults) {
-            ObjectiveResult stated = fault.objective();
-            if (stated == null || (isUntested(fault, role) && isTestedByAnother(fault, faults))) {
-                judged.add(fault.judged(null));
-            } else {
-                judged.add(withDoubts(
-                        fault,
-                        stated.rto() == null ? null : rto(fault, role),
-                        stated.rpo() == null ? null : rpo(fault, role)));
-            }
+            FaultCaveats rules = new FaultCaveats(fault, role, false);
+            boolean unneeded = fault.objective() == null || (rules.isUntested() && isTestedByAnother(fault, faults));
+            judged.add(unneeded ? fault.judged(null) : judged(rules));
         }
         return List.copyOf(judged);
     }
 
-    /** Applies the doubts of a fault to the verdicts on its RTO and RPO. Each doubt records whether it withheld a pass. */
-    private static FaultResult withDoubts(FaultResult fault, Verdict rto, Verdict rpo) {
-        FaultEvidence evidence = fault.findings().evidence();
-        if (evidence == null || (evidence.rtoDoubt() == null && evidence.rpoDoubt() == null)) {
-            return fault.judged(withVerdicts(fault.objective(), rto, rpo));
+    /** Judges both halves of an objective. The doubt of each half records whether it withheld a pass. */
+    private static FaultResult judged(FaultCaveats rules) {
+        FaultResult fault = rules.fault();
+        Map<LimitForm, Verdict> verdicts = new EnumMap<>(LimitForm.class);
+        for (Limit half : Limit.ofObjective(fault)) {
+            LimitForm form = half.id().kind();
+            LimitEvidence evidence = rules.ofObjective(half);
+            FaultEvidence stored = fault.findings().evidence();
+            RunDoubt doubt = form == LimitForm.RTO ? stored.rtoDoubt() : stored.rpoDoubt();
+            if (doubt != null) {
+                fault = fault.withDoubt(form, RunDoubt.judged(doubt, evidence.verdict() == Verdict.MET));
+                evidence = evidence.with(List.of(Caveat.noPass(doubt.clause())));
+            }
+            verdicts.put(form, evidence.verdict());
         }
-        FaultEvidence judged = evidence.withDoubts(
-                RunDoubt.judged(evidence.rtoDoubt(), rto == Verdict.MET),
-                RunDoubt.judged(evidence.rpoDoubt(), rpo == Verdict.MET));
-        return fault.withDetail(each -> each.evidence(judged))
-                .judged(withVerdicts(
-                        fault.objective(),
-                        evidence.rtoDoubt() == null ? rto : withoutPass(rto),
-                        evidence.rpoDoubt() == null ? rpo : withoutPass(rpo)));
-    }
-
-    /** A load that fails without any fault verifies no RTO. */
-    private static Verdict rto(FaultResult fault, RunRole role) {
-        FaultDetail facts = fault.findings();
-        if (facts.evidence().has(EvidenceGap.ESTIMATED_RTO)) {
-            return Verdict.UNKNOWN;
-        }
-        Verdict measured = limit(fault.objective().rto(), facts.evidence().rto());
-        boolean doubted = verifiesNothing(fault, role)
-                || facts.failingLoad() != null
-                || facts.evidence().has(EvidenceGap.WAITED_FOR_REPAIR)
-                || canStillStop(fault, role);
-        return doubted ? withoutPass(measured) : measured;
-    }
-
-    /** The limit must also cover the commits that the fault could have lost at another moment. A loss that still grows meets no limit. */
-    private static Verdict rpo(FaultResult fault, RunRole role) {
-        FaultDetail facts = fault.findings();
-        if (facts.evidence().has(EvidenceGap.ESTIMATED_RPO)) {
-            return Verdict.UNKNOWN;
-        }
-        double allowed = fault.objective().rpo();
-        Extent loss = facts.dataLoss();
-        if ((facts.exposure() != null && facts.exposure().seconds() > allowed)
-                || (loss != null && loss.is(ExtentKind.UNTIL_REPAIR))) {
-            return Verdict.MISSED;
-        }
-        // Without a working copy, only the end of the restore shows how much of the data returns.
-        if (Double.isInfinite(facts.evidence().rpo().least())
-                && facts.questions().awaitsRestore()) {
-            return Verdict.UNKNOWN;
-        }
-        Verdict measured = limit(allowed, facts.evidence().rpo());
-        boolean doubted = verifiesNothing(fault, role)
-                || (loss != null && loss.is(ExtentKind.AT_LEAST))
-                || (role != RunRole.TRY_OF_STUDY && facts.questions().whyLossCanGrow() != null);
-        return doubted ? withoutPass(measured) : measured;
-    }
-
-    /** A doubt turns a pass into unknown. A miss stays a miss. */
-    private static Verdict withoutPass(Verdict verdict) {
-        return verdict == Verdict.MET ? Verdict.UNKNOWN : verdict;
-    }
-
-    private static boolean verifiesNothing(FaultResult fault, RunRole role) {
-        FaultDetail facts = fault.findings();
-        return isUntested(fault, role)
-                || facts.notCompleted() != null
-                || facts.evidence().has(EvidenceGap.SHORT_WATCH)
-                || facts.evidence().has(EvidenceGap.TRUNCATED_BACKLOG);
-    }
-
-    private static boolean isUntested(FaultResult fault, RunRole role) {
-        return role == RunRole.ALONE && fault.noEffect() != null;
+        return fault.judged(withVerdicts(fault.objective(), verdicts.get(LimitForm.RTO), verdicts.get(LimitForm.RPO)));
     }
 
     /** A fault without effect needs no verdict if a fault with an effect tests the same objective. */
@@ -181,46 +158,6 @@ public final class VerdictRules {
                         && Objects.equals(
                                 each.objective().rpo(), fault.objective().rpo())
                         && each.disruption().equals(fault.disruption()));
-    }
-
-    /** Returns true if a pending change can stop service after the end of the run, and no longer run follows. */
-    private static boolean canStillStop(FaultResult fault, RunRole role) {
-        return role != RunRole.TRY_OF_STUDY
-                && fault.findings().questions().threat().isPresent();
-    }
-
-    // ---- expectations
-
-    /**
-     * Returns an expectation that the run cannot verify, although its value may comply.
-     *
-     * @param reason a clause
-     * @param doubt the kind of that reason; null if it has none
-     */
-    public static ExpectationResult unverified(ExpectationResult expectation, String reason, ExpectationDoubt doubt) {
-        return expectation.verdict() == Verdict.MET ? undecided(expectation, reason, doubt) : expectation;
-    }
-
-    /** Returns an expectation as unknown, whatever its verdict, because a later event can reverse that verdict. */
-    public static ExpectationResult undecided(ExpectationResult expectation, String reason, ExpectationDoubt doubt) {
-        boolean quoted = expectation.value() == null && expectation.found() != null;
-        String found = quoted ? expectation.found() : Figures.value(expectation.value(), expectation.unit());
-        return new ExpectationResult(
-                        expectation.text(),
-                        expectation.value(),
-                        Verdict.UNKNOWN,
-                        expectation.line(),
-                        expectation.unit(),
-                        found + ", but " + reason)
-                .withDoubt(doubt == null && quoted ? expectation.doubt() : doubt);
-    }
-
-    /** Returns an expectation of an estimate that only the exact run can judge. */
-    public static ExpectationResult closeCall(ExpectationResult of) {
-        String found = Objects.requireNonNullElse(of.found(), Figures.value(of.value(), of.unit()))
-                + ", but only the exact run can decide";
-        return new ExpectationResult(of.text(), of.value(), Verdict.UNKNOWN, of.line(), of.unit(), found)
-                .withDoubt(of.doubt());
     }
 
     // ---- runs
@@ -259,10 +196,20 @@ public final class VerdictRules {
             List<SafetyResult> safety,
             List<ExpectationResult> expectations,
             List<FaultResult> faults,
-            List<WorkloadResult> workloads) {
+            List<WorkloadResult> workloads,
+            List<LimitResult> limits) {
         return runVerdict(
                 safety.stream().anyMatch(VerdictRules::isFailure),
-                worst(expectations(expectations), objectives(faults, workloads)));
+                listed(expectations, faults, workloads, limits));
+    }
+
+    private static Verdict listed(List<ExpectationResult> expectations, List<FaultResult> faults, List<WorkloadResult> workloads, List<LimitResult> limits) {
+        return worst(worst(expectations(expectations), objectives(faults, workloads)), ofAbsentFaults(limits, faults));
+    }
+
+    /** Combines the objectives of the faults that a run never injected. */
+    static Verdict ofAbsentFaults(List<LimitResult> limits, List<FaultResult> faults) {
+        return worst(limits.stream().filter(each -> each.isOfAbsentFault(faults)).map(LimitResult::verdict).toList());
     }
 
     static RunVerdict runVerdict(boolean violated, Verdict verdict) {
@@ -280,7 +227,7 @@ public final class VerdictRules {
 
     /** The stored verdict has the last word, because it also covers findings of later replications that the result does not list. */
     public static Verdict verdict(RunResult result) {
-        Verdict listed = worst(expectations(result.expectations()), objectives(result.faults(), result.workloads()));
+        Verdict listed = listed(result.expectations(), result.faults(), result.workloads(), result.limits());
         if (result.confirmation() != null && result.confirmation().verdict() != Verdict.MET) {
             listed = worst(listed, result.confirmation().verdict());
         }
@@ -312,7 +259,7 @@ public final class VerdictRules {
 
     /** Returns an architecture's verdict in a study. Unless a fault hit it in some run, meeting an objective proves nothing. */
     public static Verdict ifTested(Verdict verdict, boolean tested) {
-        return tested ? verdict : withoutPass(verdict);
+        return tested || verdict == null ? verdict : weigh(verdict, List.of(Caveat.noPass(null))).verdict();
     }
 
     /**

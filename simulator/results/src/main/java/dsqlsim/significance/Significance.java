@@ -8,14 +8,17 @@ import dsqlsim.report.StudySummary;
 import dsqlsim.report.Timeline.Series;
 import dsqlsim.report.WorkloadPeriod;
 import dsqlsim.report.WorkloadResult.LatencyStats;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricName;
+import dsqlsim.vocabulary.TimeStatistic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a metric differs between two series of runs by more than chance. Every study uses this test.
@@ -40,7 +43,6 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
     /** Waiting for a heartbeat or a timeout moves the ends of a short outage by up to this much. */
     private static final double JITTER_SECONDS = 0.5;
 
-    private static final Pattern STATISTIC = Pattern.compile("([^( ]*)\\.(p50|p90|p99|p99\\.9|max|mean)((?:\\(| ).*|)");
     private static final List<String> QUANTILES = List.of("p50", "p90", "p99", "p99.9", "max");
     private static final double[] RANKS = {0.5, 0.9, 0.99, 0.999, 1};
 
@@ -65,12 +67,8 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
     public static List<String> inputs(List<String> metrics) {
         List<String> all = new ArrayList<>(metrics);
         for (String metric : metrics) {
-            Matcher statistic = STATISTIC.matcher(metric);
-            if (statistic.matches()) {
-                QUANTILES.forEach(each -> all.add(statistic.group(1) + "." + each + statistic.group(3)));
-                all.add(statistic.group(1) + ".mean" + statistic.group(3));
-            }
-            all.add(throughputOf(metric));
+            MetricKey.parse(metric).filter(key -> key.statistic() != null).ifPresent(key -> Stream.of(TimeStatistic.values()).forEach(each -> all.add(key.named(key.name(), each).text())));
+all.add(throughputOf(metric));
         }
         return all;
     }
@@ -91,7 +89,7 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
 
     private boolean rises(String name) {
         // The requests that an open outage stalls never finish, so the tail of a latency lacks them.
-        boolean tail = STATISTIC.matcher(name).matches() && !name.contains(".p50") && !name.contains(" during ");
+        boolean tail = MetricKey.parse(name).filter(key -> key.statistic() != null && key.statistic() != TimeStatistic.P50 && key.period().isWhole()).isPresent();
         if (tail && mean(open(a.scalar("rto"))) == 1 && !b.isOpen("rto")) {
             return false;
         }
@@ -174,17 +172,17 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
 
     // ---- the error within a run
 
-    /** Returns the series of the timeline that shows a metric's noise; null for a metric of single events. */
-    private static String seriesOf(String metric) {
-        return STATISTIC.matcher(metric).matches()
-                ? BatchMeans.LATENCY
-                : switch (metric.replaceFirst("[(. ].*", "")) {
-                    case "abort-rate", "aborted", "aborts-on", "conflicts" -> Series.ABORTED;
-                    case "availability", "availability-time", "gave-up" -> BatchMeans.UNSERVED;
-                    case "unknown", "retry-amplification" -> BatchMeans.UNSUCCESSFUL;
-                    case "throughput", "cost" -> Series.COMMITTED;
-                    default -> null;
-                };
+    /** Returns the series of the timeline that shows a metric's noise; null for a metric of single events, and for one of a later version. */
+    private static @Nullable String seriesOf(String metric) {
+        return MetricKey.parse(metric).map(key -> switch (key.kind()) {
+            case LATENCY, INTERNAL_WAIT -> BatchMeans.LATENCY;
+            case ABORTS -> key.name() == MetricName.RETRY_AMPLIFICATION ? BatchMeans.UNSUCCESSFUL : Series.ABORTED;
+            case ANOMALIES -> key.name() == MetricName.CONFLICTS ? Series.ABORTED : null;
+            case AVAILABILITY -> BatchMeans.UNSERVED;
+            case UNCERTAIN_COMMITS -> key.name() == MetricName.UNKNOWN ? BatchMeans.UNSUCCESSFUL : null;
+            case THROUGHPUT, COST -> key.name() == MetricName.CACHE_HIT_RATIO ? null : Series.COMMITTED;
+            case DOWNTIME, RECOVERY_STEP, DATA_LOSS, CLUSTER_SIZE, EVENTS, SAFETY -> null;
+        }).orElse(null);
     }
 
     private boolean exceedsNoise(String name) {
@@ -246,43 +244,61 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
         double low = a.mean(name);
         double high = b.mean(name);
         double sample = sample(name) / cluster;
-        Matcher statistic = STATISTIC.matcher(name);
-        if (statistic.matches()) {
-            return a.scalar(statistic.group(1) + ".max" + statistic.group(3)) != null
-                    && latencyRises(statistic.group(1), statistic.group(2), statistic.group(3), cluster);
+        MetricKey key = MetricKey.parse(name).orElse(null);
+        if (key == null) {
+            return risesByUnit(name, cluster);
         }
+        return switch (key.kind()) {
+            case LATENCY, INTERNAL_WAIT -> a.scalar(key.named(key.name(), TimeStatistic.MAX).text()) != null
+                    && latencyRises(key.name().label(), key.statistic().label(), key.text().substring(key.label().length()), cluster);
+            case SAFETY, CLUSTER_SIZE -> true;
+            case COST -> countRises(sample, sample * high / Math.max(low, 0.01), 0);
+            case DATA_LOSS -> lossRises(key.name(), name, low, high);
+            // Connections are rare, so they can miss an outage altogether.
+            case DOWNTIME -> timeRises(key.arguments().contains("connect") ? Math.max(low, a.mean("rto")) : low, high);
+            case AVAILABILITY, ABORTS, THROUGHPUT, ANOMALIES -> requestsRise(key.name(), name, cluster);
+            case RECOVERY_STEP, UNCERTAIN_COMMITS, EVENTS -> risesByUnit(name, cluster);
+        };
+    }
+
+    private boolean lossRises(MetricName metric, String name, double low, double high) {
         String risk = StudySummary.DATA_AT_RISK;
-        return switch (name.replaceFirst("(\\(| ).*", "")) {
-            case "violations", "shards", "partitions" -> true;
-            case "cost" -> countRises(sample, sample * high / Math.max(low, 0.01), 0);
-            case StudySummary.DATA_AT_RISK ->
-                high > b.mean("rpo") ? high > 1.02 * low : low == 0 || timeRises(low, high);
-            // The commits that one run loses are a random sample of the data at risk. A long span has many.
-            case "rpo" -> isFirstLoss(name) || (high > a.mean(risk) && timeRises(a.mean(risk), high));
-            case "lost", "unavailable", "overwritten" ->
-                isFirstLoss(name)
-                        || ((a.mean("rpo") > UNNOTICED_SECONDS || exceedsError("rpo", 1))
-                                && countRises(low, high, drift));
-            case "availability" -> {
-                // The sample includes aborts, and lacks the transactions that failed.
+        if (metric == MetricName.DATA_AT_RISK) {
+            return high > b.mean("rpo") ? high > 1.02 * low : low == 0 || timeRises(low, high);
+        }
+        // The commits that one run loses are a random sample of the data at risk. A long span has many.
+        return isFirstLoss(name)
+                || (metric == MetricName.RPO
+                        ? high > a.mean(risk) && timeRises(a.mean(risk), high)
+                        : (a.mean("rpo") > UNNOTICED_SECONDS || exceedsError("rpo", 1)) && countRises(low, high, drift));
+    }
+
+    /** Turns a share or a rate into the count of requests behind it. */
+    private boolean requestsRise(MetricName metric, String name, double cluster) {
+        double low = a.mean(name);
+        double high = b.mean(name);
+        double sample = sample(name) / cluster;
+        return switch (metric) {
+            case AVAILABILITY -> {
+// The sample includes aborts, and lacks the transactions that failed.
                 double offered = sample * (1 - a.mean("abort-rate")) / Math.max(low, 0.01);
                 yield countRises((1 - high) * offered, (1 - low) * offered, 2 * drift);
             }
-            case "availability-time", "cache-hit-ratio" ->
+            case AVAILABILITY_TIME, CACHE_HIT_RATIO ->
                 countRises((1 - high) * sample, (1 - low) * sample, 2 * drift);
-            case "abort-rate", "stale-read-rate", "versions-behind" -> countRises(low * sample, high * sample, drift);
-            case "retry-amplification" ->
+            case ABORT_RATE, STALE_READ_RATE, VERSIONS_BEHIND -> countRises(low * sample, high * sample, drift);
+            case RETRY_AMPLIFICATION ->
                 countRises((low - 1) * sample / retries(), (high - 1) * sample / retries(), drift);
-            case "throughput" ->
+            case THROUGHPUT ->
                 countRises(sample, sample * high / Math.max(low, 1e-9), drift * (1 - b.mean("availability-time")));
-            // Connections are rare, so they can miss an outage altogether.
-            case "rto", "endpoint-rto" ->
-                timeRises(name.contains("connect)") ? Math.max(low, a.mean("rto")) : low, high);
-            default ->
-                "s".equals(a.scalar(name).unit())
-                        ? timeRises(low, high)
-                        : countRises(low / weight() / cluster, high / weight() / cluster, 2 * drift);
+            default -> risesByUnit(name, cluster);
         };
+    }
+
+    private boolean risesByUnit(String name, double cluster) {
+        return "s".equals(a.scalar(name).unit())
+                ? timeRises(a.mean(name), b.mean(name))
+                : countRises(a.mean(name) / weight() / cluster, b.mean(name) / weight() / cluster, 2 * drift);
     }
 
     private boolean isFirstLoss(String name) {

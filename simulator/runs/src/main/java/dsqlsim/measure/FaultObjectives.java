@@ -28,7 +28,7 @@ record FaultObjectives(MeasurePlan plan, List<ObjectiveTarget> objectives) {
     }
 
     static FaultEvidence evidence(FaultRecovery recovery, Loss loss) {
-        return FaultEvidence.of(rto(recovery, loss), rpo(recovery, loss));
+        return FaultEvidence.of(recovery.range(loss), rpo(recovery, loss));
     }
 
     /** The explanation if the scenario has objectives and none of them covers the fault's outage or data loss; else null. */
@@ -88,14 +88,6 @@ record FaultObjectives(MeasurePlan plan, List<ObjectiveTarget> objectives) {
                 .orElse(null);
     }
 
-    private static MeasuredRange rto(FaultRecovery recovery, Loss loss) {
-        if (loss.damage() == Damage.LASTING) {
-            return MeasuredRange.exactly(Double.POSITIVE_INFINITY);
-        }
-        return loss.damage() == Damage.RESTORING
-                ? MeasuredRange.atLeast(recovery.provenNanos() / 1e9)
-                : recovery.range();
-    }
 
     /** Commits that are only unavailable may return, so they prove nothing if the run ended at the start of a recovery. */
     private static MeasuredRange rpo(FaultRecovery recovery, Loss loss) {

@@ -5,12 +5,14 @@ import dsqlsim.measure.counts.Latency;
 import dsqlsim.measure.counts.Tally;
 import dsqlsim.measure.outage.LatencyLimits;
 import dsqlsim.metric.Metric.Argument;
-import dsqlsim.metric.Metric.Better;
 import dsqlsim.metric.Metric.Topic;
 import dsqlsim.metric.Metric.Unit;
 import dsqlsim.report.MeasuredRange;
 import dsqlsim.txn.Operation;
 import dsqlsim.txn.Outcome;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricName;
+import dsqlsim.vocabulary.TimeStatistic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -24,25 +26,23 @@ final class ClientMetrics {
     private static List<Metric> all() {
         List<Metric> all = new ArrayList<>(List.of(
                 of(
-                                "availability",
+                                MetricName.AVAILABILITY,
                                 Unit.SHARE,
                                 "success after retries: share of transactions that succeeded within their deadline",
                                 Tally::availability)
                         .bounded(part -> part.tally().availabilityRange())
                         .sampled(BadSamples::ofAvailability)
-                        .better(Better.HIGHER)
                         .compared("success after retries", Topic.AVAILABILITY),
                 Metric.of(
-                                "availability-time",
+                                MetricName.AVAILABILITY_TIME,
                                 Unit.SHARE,
                                 "availability by time: share of time for which requests were served",
                                 part -> part.recorder.clients.availabilityByTime(part.clients(), part.phase))
                         .bounded(part -> part.recorder.clients.availabilityByTimeRange(part.clients(), part.phase))
                         .by(Argument.REGION_OR_WORKLOAD)
-                        .better(Better.HIGHER)
                         .compared("availability by time", Topic.AVAILABILITY),
                 Metric.of(
-                                "abort-rate",
+                                MetricName.ABORT_RATE,
                                 Unit.SHARE,
                                 "aborted attempts / (committed + aborted attempts); also of one transaction, as abort-rate(shop/payment)",
                                 part -> aborts(part).rate())
@@ -50,53 +50,52 @@ final class ClientMetrics {
                         .sampled(BadSamples::ofAborts)
                         .compared("abort rate", Topic.CONFLICTS),
                 Metric.of(
-                                "aborts-on",
+                                MetricName.ABORTS_ON,
                                 Unit.COUNT,
                                 "conflict and deadlock aborts blamed on the rows of a table and its indexes",
                                 ClientMetrics::abortsOn)
                         .by(Argument.TABLE),
                 of(
-                                "aborted.occ",
+                                MetricName.ABORTED_OCC,
                                 Unit.COUNT,
                                 "attempts aborted by an optimistic concurrency conflict (SQLSTATE 40001)",
                                 tally -> (double) (tally.count(Outcome.ABORTED_OCC_DATA)
                                         + tally.count(Outcome.ABORTED_OCC_CATALOG)))
                         .compared("conflicts aborted", Topic.CONFLICTS),
-                of("aborted.deadlock", Unit.COUNT, "attempts aborted to resolve a deadlock (SQLSTATE 40P01)", tally ->
+                of(MetricName.ABORTED_DEADLOCK, Unit.COUNT, "attempts aborted to resolve a deadlock (SQLSTATE 40P01)", tally ->
                                 (double) tally.count(Outcome.ABORTED_DEADLOCK))
                         .compared("deadlocks", Topic.CONFLICTS),
-                of("retry-amplification", Unit.RATIO, "attempts / transactions", Tally::retryAmplification),
+                of(MetricName.RETRY_AMPLIFICATION, Unit.RATIO, "attempts / transactions", Tally::retryAmplification),
                 Metric.of(
-                                "throughput",
+                                MetricName.THROUGHPUT,
                                 Unit.RATE,
                                 "successful transactions per second",
                                 part -> part.recorder.clients.throughput(part.clients(), part.phase))
-                        .by(Argument.REGION_OR_WORKLOAD)
-                        .better(Better.HIGHER),
-                of("gave-up", Unit.COUNT, "transactions that failed after all retries", tally -> (double) tally.gaveUp)
+                        .by(Argument.REGION_OR_WORKLOAD),
+                of(MetricName.GAVE_UP, Unit.COUNT, "transactions that failed after all retries", tally -> (double) tally.gaveUp)
                         .bounded(part -> withHangingRequests(part, part.tally().gaveUp))
                         .compared("failed transactions", Topic.FAILURES),
                 of(
-                                "unknown",
+                                MetricName.UNKNOWN,
                                 Unit.COUNT,
                                 "attempts whose COMMIT was sent but whose outcome the client never learned",
                                 tally -> (double) tally.count(Outcome.UNKNOWN))
                         .bounded(part -> withHangingRequests(part, part.tally().count(Outcome.UNKNOWN)))
                         .compared("unknown outcome", Topic.FAILURES),
                 of(
-                                "abandoned",
+                                MetricName.ABANDONED,
                                 Unit.COUNT,
                                 "commit attempts that the database abandoned and retried internally",
                                 tally -> (double) tally.abandoned)
-                        .better(Better.NEITHER),
-                of("duplicates", Unit.COUNT, "transactions that took effect more than once", tally ->
+                        .neutral(),
+                of(MetricName.DUPLICATES, Unit.COUNT, "transactions that took effect more than once", tally ->
                                 (double) tally.duplicates)
                         .bounded(part -> part.recorder.clients.duplicates.isComplete()
                                 ? null
                                 : MeasuredRange.atLeast((double) part.tally().duplicates))));
         for (Operation operation : Operation.values()) {
             all.addAll(statistics(
-                    "latency." + operation.label(),
+                    MetricName.valueOf("LATENCY_" + operation.name()),
                     operation.label() + " latency at the client"
                             + (operation == Operation.COMMIT ? ", for transactions that write or lock" : ""),
                     part -> part.tally().latency(operation),
@@ -130,7 +129,7 @@ final class ClientMetrics {
                 : (Double) (double) part.recorder.contention().abortsOn(table, part.phase);
     }
 
-    private static Metric of(String name, Unit unit, String description, Function<Tally, Double> value) {
+    private static Metric of(MetricName name, Unit unit, String description, Function<Tally, Double> value) {
         return Metric.of(name, unit, description, part -> value.apply(part.tally()))
                 .by(Argument.REGION_OR_WORKLOAD);
     }
@@ -166,20 +165,15 @@ final class ClientMetrics {
     }
 
     /** The metrics of a series of times, one for each of its statistics. */
-    static List<Metric> statistics(
-            String name, String description, Function<RunPart, Latency> series, Argument... arguments) {
+    static List<Metric> statistics(MetricName name, String description, Function<RunPart, Latency> series, Argument... arguments) {
         List<Metric> all = new ArrayList<>();
-        for (String statistic : Latency.STATISTICS) {
-            boolean chance = statistic.equals("max") || statistic.equals("p99.9");
-            all.add(Metric.of(
-                            name + "." + statistic,
-                            Unit.DURATION,
-                            description + ", " + statistic,
-                            part -> series.apply(part).statistic(statistic, part.measures.tail))
+        for (TimeStatistic each : TimeStatistic.values()) {
+            String statistic = each.label();
+            Metric metric = Metric.ofTimes(MetricKey.of(name, each), description + ", " + statistic, part -> series.apply(part).statistic(statistic, part.measures.tail))
                     .bounded(part -> withOpenWaits(series.apply(part), statistic, part.measures.tail))
                     .sampled((part, limit) -> BadSamples.ofPercentile(part, series.apply(part), statistic, limit))
-                    .by(arguments)
-                    .better(chance ? Better.NEITHER : Better.LOWER));
+                    .by(arguments);
+            all.add(each.isExtreme() ? metric.neutral() : metric);
         }
         return all;
     }

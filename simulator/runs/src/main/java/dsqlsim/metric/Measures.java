@@ -9,20 +9,21 @@ import dsqlsim.measure.plan.MeasurePlan;
 import dsqlsim.metric.Metric.Argument;
 import dsqlsim.metric.Metric.Restriction;
 import dsqlsim.report.AbortSample;
+import dsqlsim.report.Limit;
 import dsqlsim.report.MeasuredRange;
 import dsqlsim.report.SafetyResult;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricName;
+import dsqlsim.vocabulary.MetricPeriod;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The measures of a run that is over, by the names of the catalogue. */
 public final class Measures {
-    private static final Pattern NAME = Pattern.compile("([^( ]+)(?:\\((.+)\\))?(?: during (.+))?");
 
     private final Recorder recorder;
     final List<SafetyResult> safety;
@@ -43,26 +44,20 @@ public final class Measures {
         this.cost = cost;
     }
 
-    /**
-     * The value of a metric, in seconds, 0..1, per second or as a number; null when there was no sample, infinite for a
-     * recovery that never came.
-     *
-     * @param arguments region or workload, and operation, as {@link Metric#arguments} says
-     * @param phase {@code whole}, {@code before}, a fault's id, {@code recovery} or {@code settled} and that id, or {@code after}
-     */
-    public Double value(String metric, List<String> arguments, String phase) {
-        return metric(metric).value(part(arguments, phase));
+    /** Returns a value in seconds, as a share, per second or as a number; null without a sample, infinite for a recovery that never came. */
+    public Double value(MetricKey key) {
+        return MetricCatalog.of(key).value(part(key));
     }
 
     /** Returns the values that a metric can have once the unfinished waits and requests have ended; null without a sample. */
-    public MeasuredRange range(String metric, List<String> arguments, String phase) {
-        return metric(metric).range(part(arguments, phase));
+    public MeasuredRange range(MetricKey key) {
+        return MetricCatalog.of(key).range(part(key));
     }
 
     /** Returns the reason why the run did not observe a metric; empty if it did. A count of zero then proves nothing. */
-    Optional<String> whyUnobserved(String name, List<String> arguments, String phase) {
-        Metric metric = metric(name);
-        RunPart part = part(arguments, phase);
+    Optional<String> whyUnobserved(MetricKey key) {
+        Metric metric = MetricCatalog.of(key);
+        RunPart part = part(key);
         int settled = recorder.phases.faultSettled(part.phase);
         String unsettled = settled < 0 ? "" : new SettledStates(recorder).whyUnsettled(settled);
         if (!unsettled.isEmpty()) {
@@ -74,7 +69,7 @@ public final class Measures {
             case NONE -> false;
         };
         if (absent) {
-            return Optional.of("the measured run has no phase '" + phase + "'");
+            return Optional.of("the measured run has no phase '" + key.period().text() + "'");
         }
         // An abort rate can name a transaction type, and has no value without attempts.
         if (metric.takes(Argument.REGION_OR_WORKLOAD)
@@ -82,33 +77,28 @@ public final class Measures {
                 && !recorder.clients.sentRequests(part.clients())) {
             return Optional.of("no client sent a request");
         }
-        return name.equals("violations") && safety.isEmpty()
+        return key.name() == MetricName.VIOLATIONS && safety.isEmpty()
                 ? Optional.of("the safety checks were off")
                 : Optional.empty();
     }
 
-    private static Metric metric(String name) {
-        return MetricCatalog.find(name).orElseThrow(() -> new IllegalArgumentException("unknown metric " + name));
-    }
-
-    private RunPart part(List<String> arguments, String phase) {
-        int index = recorder.phases.find(phase);
+    private RunPart part(MetricKey key) {
+        int index = recorder.phases.find(key.period().text());
         if (index < 0) {
-            throw new IllegalArgumentException("unknown phase " + phase);
+            throw new IllegalArgumentException("unknown phase " + key.period().text());
         }
-        return new RunPart(this, recorder, arguments, index);
+        return new RunPart(this, recorder, key.arguments(), index);
     }
 
     /** Returns a value by its whole name, such as {@code abort-rate(api) during before}; null if this run has no such value. */
     public Double value(String name) {
-        Matcher parts = NAME.matcher(name);
-        Metric metric = parts.matches() ? MetricCatalog.find(parts.group(1)).orElse(null) : null;
+        MetricKey key = MetricKey.parse(name).orElse(null);
+        Metric metric = key == null ? null : MetricCatalog.find(key.label()).orElse(null);
         if (metric == null) {
             return null;
         }
-        List<String> arguments =
-                parts.group(2) == null ? List.of() : List.of(parts.group(2).split(", *"));
-        String phase = parts.group(3) == null ? "whole" : parts.group(3);
+        List<String> arguments = key.arguments();
+        String phase = key.period().text();
         List<String> subjects = new ArrayList<>(recorder.plan.regions());
         subjects.addAll(metric.takes(Argument.EVENT) ? MetricCatalog.EVENTS : contentionArguments(metric));
         if (metric.takes(Argument.REGION_OR_WORKLOAD)) {
@@ -119,22 +109,17 @@ public final class Measures {
                 : metric.restriction() != Restriction.NONE && recorder.phases.find(phase) >= 0;
         boolean known = arguments.size() <= metric.arguments().size()
                 && (arguments.isEmpty() ? !metric.needsArgument() : subjects.contains(arguments.get(0)));
-        return known
-                        && (hasPhase || phase.equals("whole"))
-                        && whyUnobserved(metric.name(), arguments, phase).isEmpty()
-                ? value(metric.name(), arguments, phase)
-                : null;
+        return known && (hasPhase || key.period().isWhole()) && whyUnobserved(key).isEmpty() ? value(key) : null;
     }
 
-    /** Returns the two ends of the 95 % interval of the metric {@code abort-rate}; empty without a sample. */
-    public Optional<List<Double>> abortRateInterval(List<String> arguments, String phase) {
-        RunPart part = part(arguments, phase);
-        return ClientMetrics.aborts(part).sample().map(AbortSample::interval);
+    /** Returns the two ends of the 95 % interval of an abort rate; empty without a sample. */
+    public Optional<List<Double>> abortRateInterval(MetricKey key) {
+        return ClientMetrics.aborts(part(key)).sample().map(AbortSample::interval);
     }
 
-    /** Returns the samples that count against a limit on a metric; empty without samples, and unless it is a share or a percentile. */
-    public Optional<BadSamples> badSamples(String metric, List<String> arguments, String phase, double limit) {
-        return metric(metric).badSamples(part(arguments, phase), limit);
+    /** Returns the samples that count against a limit; empty without samples, and unless it limits a share or a percentile. */
+    public Optional<BadSamples> badSamples(Limit limit) {
+        return MetricCatalog.of(limit.metric()).badSamples(part(limit.metric()), limit.bound());
     }
 
     /** Returns these measures with other percentiles. With the factor 2, p99 stands for p98. */
@@ -144,9 +129,10 @@ public final class Measures {
         return other;
     }
 
-    /** Returns the transactions that a region or workload offered in a phase. */
-    public long offered(List<String> arguments, String phase) {
-        return part(arguments, phase).tally().offered;
+    /** Returns the transactions that the clients of a metric offered in its period. */
+    public long offered(MetricKey key) {
+        boolean ofClients = MetricCatalog.of(key).takes(Argument.REGION_OR_WORKLOAD);
+        return part(ofClients ? key : key.about(List.of())).tally().offered;
     }
 
     /** The verdict of a safety check as results write it. */
@@ -164,8 +150,8 @@ public final class Measures {
     }
 
     /** Returns the recovery from the first fault of a phase whose RTO is unknown; null without one. */
-    FaultRecovery withUnknownRto(String phase) {
-        for (int fault : part(List.of(), phase).faults()) {
+    FaultRecovery withUnknownRto(MetricPeriod period) {
+        for (int fault : part(MetricKey.of(MetricName.RTO).in(period)).faults()) {
             FaultRecovery recovery = recorder.recoveries().of(fault);
             if (recovery.unknown() != null) {
                 return recovery;
@@ -174,9 +160,10 @@ public final class Measures {
         return null;
     }
 
-    /** Returns the least value of {@code rto} or {@code endpoint-rto} that the intervals between requests allow. */
-    double resolvedRto(String metric, List<String> arguments, String phase) {
-        return RecoveryMetrics.resolvedRto(part(arguments, phase), metric.equals("rto"));
+    /** Judges the outages of each fault that a limit on the downtime covers against its bound. */
+    List<JudgedDowntime> downtimesAgainst(Limit limit) {
+        long nanos = Math.round(limit.bound() * 1e9) - (limit.holds(limit.bound()) ? 0 : 1);
+        return RecoveryMetrics.against(part(limit.metric()), limit.name() == MetricName.RTO, nanos);
     }
 
     /** The ids of the scenario's faults, and of the operations that were measured like faults. */

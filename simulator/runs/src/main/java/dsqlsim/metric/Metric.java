@@ -1,6 +1,8 @@
 package dsqlsim.metric;
 
 import dsqlsim.report.MeasuredRange;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricName;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,7 +14,7 @@ import java.util.function.Function;
  * over. An entry of {@link MetricCatalog} is all that a new one takes: results, references and comparisons go by the catalogue.
  */
 public final class Metric {
-    private final String name;
+    private final MetricKey key;
     private final Unit unit;
     private final String description;
     private final Function<RunPart, Double> value;
@@ -21,20 +23,26 @@ public final class Metric {
     private boolean countedByChecks;
     private List<Argument> arguments = List.of();
     private Restriction restriction = Restriction.ANY;
-    private Better better = Better.LOWER;
+    private Better better;
     private Topic topic = Topic.NONE;
     private String title = "";
 
-    private Metric(String name, Unit unit, String description, Function<RunPart, Double> value) {
-        this.name = name;
+    private Metric(MetricKey key, Unit unit, String description, Function<RunPart, Double> value) {
+        this.key = key;
+        this.better = key.name().isHigherBetter() ? Better.HIGHER : Better.LOWER;
         this.unit = unit;
         this.description = description;
         this.value = value;
     }
 
     /** A metric without arguments, of any phase; its value is null when there was no sample, infinite for what never came. */
-    static Metric of(String name, Unit unit, String description, Function<RunPart, Double> value) {
-        return new Metric(name, unit, description, value);
+    static Metric of(MetricName name, Unit unit, String description, Function<RunPart, Double> value) {
+        return new Metric(MetricKey.of(name), unit, description, value);
+    }
+
+    /** One statistic of a series of times. */
+    static Metric ofTimes(MetricKey key, String description, Function<RunPart, Double> value) {
+        return new Metric(key, Unit.DURATION, description, value);
     }
 
     Metric by(Argument... kinds) {
@@ -47,8 +55,9 @@ public final class Metric {
         return this;
     }
 
-    Metric better(Better when) {
-        better = when;
+    /** Marks a metric that says nothing of better or worse, or that varies too much in one run. */
+    Metric neutral() {
+        better = Better.NEITHER;
         return this;
     }
 
@@ -98,7 +107,12 @@ public final class Metric {
 
     /** As expectations and results name it. */
     public String name() {
-        return name;
+        return key.label();
+    }
+
+    /** Returns its key for all clients and the whole run. */
+    public MetricKey key() {
+        return key;
     }
 
     public Unit unit() {
@@ -144,9 +158,8 @@ public final class Metric {
     /** How it is written with all its arguments, such as {@code rto(region, operation)}. */
     public String usage() {
         if (arguments.isEmpty()) {
-            return name;
-        }
-        StringBuilder text = new StringBuilder(name).append('(');
+            return name(); }
+        StringBuilder text = new StringBuilder(name()).append('(');
         for (int i = 0; i < arguments.size(); i++) {
             String word = arguments.get(i).name().toLowerCase(Locale.ROOT);
             text.append(i == 0 ? "" : ", ").append(word.replace('_', ' '));

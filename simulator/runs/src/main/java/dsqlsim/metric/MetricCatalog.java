@@ -1,8 +1,9 @@
 package dsqlsim.metric;
 
 import dsqlsim.measure.counts.Latency;
-import dsqlsim.report.StudySummary;
 import dsqlsim.vocabulary.EventTypes;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricName;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,9 +75,17 @@ public final class MetricCatalog {
 
     /** The metric of a value that is named with its arguments and its phase, such as {@code rto(us-east-1, write) during cut}. */
     public static Optional<Metric> ofValue(String name) {
-        String metric = name.replaceFirst("(\\(| during ).*", "");
-        return find(Map.of(StudySummary.DOWNTIME, "rto", StudySummary.DATA_AT_RISK, "rpo")
-                .getOrDefault(metric, metric));
+        return MetricKey.parse(name).map(MetricCatalog::of);
+    }
+
+    /** Returns the metric of a key. The two figures that only studies have are described by the metric from which they derive. */
+    public static Metric of(MetricKey key) {
+        MetricName name = switch (key.name()) {
+            case DOWNTIME -> MetricName.RTO;
+            case DATA_AT_RISK -> MetricName.RPO;
+            default -> key.name();
+        };
+        return METRICS.get(key.named(name, key.statistic()).label());
     }
 
     /** The unit of such a value in results. */

@@ -10,7 +10,6 @@ import dsqlsim.measure.loss.DurabilityAudit;
 import dsqlsim.measure.loss.Loss;
 import dsqlsim.measure.outage.SeriesId;
 import dsqlsim.metric.Metric.Argument;
-import dsqlsim.metric.Metric.Better;
 import dsqlsim.metric.Metric.Restriction;
 import dsqlsim.metric.Metric.Topic;
 import dsqlsim.metric.Metric.Unit;
@@ -18,6 +17,8 @@ import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.MeasuredRange;
 import dsqlsim.txn.RestoredCluster.Damage;
 import dsqlsim.vocabulary.EventTypes;
+import dsqlsim.vocabulary.MetricName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -28,7 +29,7 @@ import java.util.function.ToLongFunction;
 final class RecoveryMetrics {
     static final List<Metric> ALL = List.of(
             Metric.of(
-                            "rpo",
+                            MetricName.RPO,
                             Unit.DURATION,
                             "time span of the acknowledged commits that a fault lost, left unavailable or caused to be overwritten",
                             part -> losses(part).stream()
@@ -37,18 +38,18 @@ final class RecoveryMetrics {
                                     .orElse(0))
                     .restrictedTo(Restriction.FAULTS)
                     .compared("RPO", Topic.LOSS),
-            commits("lost", "acknowledged commits that no surviving component holds", Loss::count)
+            commits(MetricName.LOST, "acknowledged commits that no surviving component holds", Loss::count)
                     .compared("commits lost", Topic.LOSS),
             commits(
-                    "unavailable",
+                    MetricName.UNAVAILABLE,
                     "acknowledged commits that only a failed component holds when the run ends",
                     Loss::stillUnavailable),
             commits(
-                    "overwritten",
+                    MetricName.OVERWRITTEN,
                     "acknowledged writes that were overwritten because a fault delayed replication",
                     Loss::overwrittenCount),
             Metric.of(
-                            "rto",
+                            MetricName.RTO,
                             Unit.DURATION,
                             "downtime of the worst fault, or of overlapping faults, for any workload of a client region",
                             RecoveryMetrics::rto)
@@ -57,7 +58,7 @@ final class RecoveryMetrics {
                     .restrictedTo(Restriction.FAULTS)
                     .compared("RTO", Topic.RECOVERY),
             Metric.of(
-                            "endpoint-rto",
+                            MetricName.ENDPOINT_RTO,
                             Unit.DURATION,
                             "downtime that a fault caused at a region's endpoint",
                             RecoveryMetrics::endpointRto)
@@ -65,43 +66,43 @@ final class RecoveryMetrics {
                     .by(Argument.REGION, Argument.OPERATION)
                     .restrictedTo(Restriction.FAULTS),
             Metric.of(
-                            "failover-gap",
+                            MetricName.FAILOVER_GAP,
                             Unit.DURATION,
                             "time from the loss of a leader to its successor's first new commit",
                             part -> longest(part, LeaderChanges.Change::failoverGap))
                     .bounded(
                             part -> openGap(part, LeaderChanges.Change::failoverGap, change -> change.openFailoverGap)),
             Metric.of(
-                            "leader-gap",
+                            MetricName.LEADER_GAP,
                             Unit.DURATION,
                             "time from the loss of a leader to the election of its successor",
                             part -> longest(part, LeaderChanges.Change::leaderGap))
                     .bounded(part -> openGap(part, LeaderChanges.Change::leaderGap, change -> change.openLeaderGap))
-                    .better(Better.NEITHER),
+                    .neutral(),
             Metric.of(
-                            "time-to",
+                            MetricName.TIME_TO,
                             Unit.DURATION,
                             "time from the start of a fault to the first event of a type",
                             part -> timeTo(part, part.argument(0)))
                     .by(Argument.EVENT)
                     .restrictedTo(Restriction.FAULTS)
-                    .better(Better.NEITHER),
-            Metric.of("events", Unit.COUNT, "number of events of a type", part -> events(part, part.argument(0)))
+                    .neutral(),
+            Metric.of(MetricName.EVENTS, Unit.COUNT, "number of events of a type", part -> events(part, part.argument(0)))
                     .bounded(part -> part.recorder.marks.isTruncated(part.argument(0))
                             ? MeasuredRange.atLeast(events(part, part.argument(0)))
                             : null)
                     .by(Argument.EVENT)
-                    .better(Better.NEITHER),
+                    .neutral(),
             Metric.of(
-                            "election-terms",
+                            MetricName.ELECTION_TERMS,
                             Unit.COUNT,
                             "election terms needed to replace a leader; more than 1 means a split vote",
                             part -> longest(part, LeaderChanges.Change::terms))
-                    .better(Better.NEITHER));
+                    .neutral());
 
     private RecoveryMetrics() {}
 
-    private static Metric commits(String name, String description, ToLongFunction<Loss> count) {
+    private static Metric commits(MetricName name, String description, ToLongFunction<Loss> count) {
         return Metric.of(name, Unit.COUNT, description, part ->
                         (double) losses(part).stream().mapToLong(count).sum())
                 .restrictedTo(Restriction.FAULTS);
@@ -155,11 +156,17 @@ final class RecoveryMetrics {
         return open ? MeasuredRange.atLeast(least) : null;
     }
 
-    /** Returns the least downtime that the intervals between requests allow. */
-    static double resolvedRto(RunPart part, boolean ofClients) {
-        return part.faults().stream()
-                .mapToDouble(fault -> recovery(part, fault).times().resolvedSeconds(asked(part, ofClients)))
-                .reduce(0, Math::max);
+    /** Judges the asked series of each fault as an objective does. A fault that met none of them is left out. */
+    static List<JudgedDowntime> against(RunPart part, boolean ofClients, long limitNanos) {
+        List<JudgedDowntime> all = new ArrayList<>();
+        for (int fault : part.faults()) {
+            FaultRecovery judged = recovery(part, fault).against(limitNanos, asked(part, ofClients));
+            // New connections alone have no objective, so they keep their measured range.
+            if (!judged.clients().isEmpty() && !"connect".equals(part.argument(1))) {
+                all.add(new JudgedDowntime(judged.range(part.recorder.audit.loss(fault)), judged.unknown(), judged.questions().expectationDoubt()));
+            }
+        }
+        return all;
     }
 
     private static Predicate<SeriesId> asked(RunPart part, boolean ofClients) {

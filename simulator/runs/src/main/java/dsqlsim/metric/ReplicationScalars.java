@@ -4,6 +4,8 @@ import dsqlsim.report.Replications;
 import dsqlsim.report.Replications.Interval;
 import dsqlsim.report.Replications.Samples;
 import dsqlsim.report.Replications.Scalar;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -77,7 +79,7 @@ public final class ReplicationScalars {
         if (n == 0) {
             return new Scalar(name, unit, 0, never, null, null, null, null, null, null, null, null, none, values);
         }
-        boolean noAborts = name.startsWith("abort") && sorted[n - 1] == 0; // Their spread says nothing of the error.
+        boolean noAborts = MetricKey.hasKind(name, MetricKind.ABORTS) && sorted[n - 1] == 0; // Their spread says nothing of the error.
         return new Scalar(
                 name,
                 unit,

@@ -4,13 +4,15 @@ import dsqlsim.measure.plan.MeasurePlan;
 import dsqlsim.metric.Metric.Argument;
 import dsqlsim.metric.Metric.Topic;
 import dsqlsim.metric.Metric.Unit;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricPeriod;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The numbers of a run that replications, studies and comparisons go by: named as in expectations, in the order of the catalogue. */
 public final class Scalars {
-    private static final String WHOLE = "whole";
+    private static final MetricPeriod WHOLE = MetricPeriod.WHOLE;
 
     private final Measures measures;
     private final MeasurePlan plan;
@@ -52,7 +54,7 @@ public final class Scalars {
         }
     }
 
-    private void operations(Metric metric, String phase) {
+    private void operations(Metric metric, MetricPeriod phase) {
         for (String region : plan.regions()) {
             MeasurePlan.OPERATIONS.forEach(operation -> put(metric, List.of(region, operation), phase));
         }
@@ -62,28 +64,28 @@ public final class Scalars {
     private void during(String fault) {
         for (Metric metric : MetricCatalog.all()) {
             if (metric.topic() == Topic.LOSS) {
-                put(metric, List.of(), fault);
+                put(metric, List.of(), MetricPeriod.during(fault));
             } else if (metric.topic() == Topic.RECOVERY) {
-                operations(metric, fault);
+                operations(metric, MetricPeriod.during(fault));
             }
         }
     }
 
     /** How long events took that came; how many there were is only asked by expectations. */
     private void event(Metric metric, String event) {
-        Double value = metric.unit() == Unit.DURATION ? measures.value(metric.name(), List.of(event), WHOLE) : null;
+        MetricKey key = metric.key().about(List.of(event));
+Double value = metric.unit() == Unit.DURATION ? measures.value(key) : null;
         if (value != null && !value.isInfinite()) {
-            values.put(metric.name() + "(" + event + ")", value);
+            values.put(key.text(), value);
         }
     }
 
     /** A number without a sample is none. */
-    private void put(Metric metric, List<String> arguments, String phase) {
-        Double value = measures.value(metric.name(), arguments, phase);
+    private void put(Metric metric, List<String> arguments, MetricPeriod phase) {
+        MetricKey key = metric.key().about(arguments).in(phase);
+Double value = measures.value(key);
         if (value != null) {
-            String of = arguments.isEmpty() ? "" : "(" + String.join(", ", arguments) + ")";
-            String during = phase.equals(WHOLE) ? "" : " during " + phase;
-            values.put(metric.name() + of + during, value.isInfinite() ? null : value);
+            values.put(key.text(), value.isInfinite() ? null : value);
         }
     }
 }

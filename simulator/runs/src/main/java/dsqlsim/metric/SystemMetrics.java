@@ -3,7 +3,6 @@ package dsqlsim.metric;
 import dsqlsim.measure.counts.ClusterGrowth;
 import dsqlsim.measure.counts.Tally;
 import dsqlsim.metric.Metric.Argument;
-import dsqlsim.metric.Metric.Better;
 import dsqlsim.metric.Metric.Restriction;
 import dsqlsim.metric.Metric.Topic;
 import dsqlsim.metric.Metric.Unit;
@@ -12,8 +11,10 @@ import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.txn.Incident;
 import dsqlsim.txn.WaitKind;
+import dsqlsim.vocabulary.MetricName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
@@ -26,36 +27,35 @@ final class SystemMetrics {
     private static List<Metric> all() {
         List<Metric> all = new ArrayList<>();
         all.add(Metric.of(
-                        "violations",
+                        MetricName.VIOLATIONS,
                         Unit.COUNT,
                         "violated safety checks, except those that the scenario expects",
                         SystemMetrics::violations)
                 .restrictedTo(Restriction.NONE));
-        all.add(Metric.of("safety", Unit.VERDICT, "verdict of a safety check", part -> null)
+        all.add(Metric.of(MetricName.SAFETY, Unit.VERDICT, "verdict of a safety check", part -> null)
                 .by(Argument.CHECK)
                 .restrictedTo(Restriction.NONE));
         for (Incident incident : Incident.values()) {
-            Metric metric = Metric.of(incident.label(), Unit.COUNT, incident.meaning(), part ->
+            Metric metric = Metric.of(MetricName.valueOf(incident.name()), Unit.COUNT, incident.meaning(), part ->
                             (double) part.recorder.incidents.count(incident.ordinal(), part.region(), part.phase))
                     .by(Argument.REGION);
             all.add(incident == Incident.LOST_UPDATES ? metric.compared("lost updates", Topic.ANOMALIES) : metric);
         }
-        all.add(reads("stale-reads", Unit.COUNT, "reads that missed an earlier acknowledged commit", found ->
+        all.add(reads(MetricName.STALE_READS, Unit.COUNT, "reads that missed an earlier acknowledged commit", found ->
                         (double) anomalies(found, "stale-read"))
                 .compared("stale reads", Topic.ANOMALIES));
-        all.add(reads("stale-read-rate", Unit.SHARE, "stale reads / all reads", found -> perRead(found, "stale-read")));
+        all.add(reads(MetricName.STALE_READ_RATE, Unit.SHARE, "stale reads / all reads", found -> perRead(found, "stale-read")));
         all.add(reads(
-                "versions-behind",
+                MetricName.VERSIONS_BEHIND,
                 Unit.RATIO,
                 "mean number of acknowledged versions that a read missed",
                 found -> perRead(found, "versions-missed")));
         all.add(Metric.of(
-                        "cache-hit-ratio",
+                        MetricName.CACHE_HIT_RATIO,
                         Unit.SHARE,
                         "cache hits / cache lookups, by endpoint",
                         part -> part.recorder.hitRatio(part.region(), part.phase))
-                .by(Argument.REGION)
-                .better(Better.HIGHER));
+                .by(Argument.REGION));
         all.addAll(waits(WaitKind.READ, "time that a read waits for storage to reach its snapshot"));
         all.addAll(waits(WaitKind.LOCK, "time that a statement waits for row locks"));
         all.addAll(waits(WaitKind.QUORUM, "time from a commit's append until a quorum has stored it"));
@@ -63,9 +63,9 @@ final class SystemMetrics {
         all.addAll(waits(
                 WaitKind.COMMIT, "time that a durable commit waits until its timestamp is in the past on every clock"));
         all.addAll(scaling());
-        all.add(Metric.of("cost", Unit.MONEY, "estimated monthly cost at this load", part -> part.measures.cost)
+        all.add(Metric.of(MetricName.COST, Unit.MONEY, "estimated monthly cost at this load", part -> part.measures.cost)
                 .restrictedTo(Restriction.NONE)
-                .better(Better.NEITHER)
+                .neutral()
                 .compared("monthly cost", Topic.COST));
         return all;
     }
@@ -73,24 +73,24 @@ final class SystemMetrics {
     private static List<Metric> scaling() {
         return List.of(
                 growth(
-                                "shards",
+                                MetricName.SHARDS,
                                 Unit.COUNT,
                                 "DSQL: shards at the end of the run",
                                 growth -> growth.size().shards())
-                        .better(Better.NEITHER),
+                        .neutral(),
                 growth(
-                                "partitions",
+                                MetricName.PARTITIONS,
                                 Unit.COUNT,
                                 "DSQL: storage partitions at the end of the run",
                                 growth -> growth.size().partitions())
-                        .better(Better.NEITHER),
+                        .neutral(),
                 growth(
-                        "overload-time",
+                        MetricName.OVERLOAD_TIME,
                         Unit.DURATION,
                         "DSQL: time for which a shard or partition was saturated, or its queue drained",
                         ClusterGrowth::overloadSeconds),
                 Metric.of(
-                                "catch-up",
+                                MetricName.CATCH_UP,
                                 Unit.DURATION,
                                 "DSQL: longest time from the start of a load surge to the end of its overload",
                                 part -> part.recorder.growth() == null
@@ -99,7 +99,7 @@ final class SystemMetrics {
                         .restrictedTo(Restriction.FAULTS));
     }
 
-    private static Metric growth(String name, Unit unit, String description, ToDoubleFunction<ClusterGrowth> value) {
+    private static Metric growth(MetricName name, Unit unit, String description, ToDoubleFunction<ClusterGrowth> value) {
         Function<RunPart, Double> ofRun =
                 part -> part.recorder.growth() == null ? null : (Double) value.applyAsDouble(part.recorder.growth());
         return Metric.of(name, unit, description, ofRun).restrictedTo(Restriction.NONE);
@@ -107,7 +107,7 @@ final class SystemMetrics {
 
     private static List<Metric> waits(WaitKind kind, String description) {
         return ClientMetrics.statistics(
-                kind.label,
+                MetricName.valueOf(kind.label.toUpperCase(Locale.ROOT).replace('-', '_')),
                 description,
                 part -> part.recorder.waits.get(part.phase, kind, part.region()),
                 kind.regional ? new Argument[] {Argument.REGION} : new Argument[0]);
@@ -121,7 +121,7 @@ final class SystemMetrics {
 
     // ---- what the check of reads found
 
-    private static Metric reads(String name, Unit unit, String description, Function<SafetyResult, Double> value) {
+    private static Metric reads(MetricName name, Unit unit, String description, Function<SafetyResult, Double> value) {
         Function<RunPart, Double> ofRun =
                 part -> part.measures.check("linearizable-reads").map(value).orElse(null);
         // The check discards old versions, so it can miss some that a very old read skipped.

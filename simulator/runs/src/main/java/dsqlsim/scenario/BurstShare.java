@@ -1,33 +1,27 @@
 package dsqlsim.scenario;
 
-import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultTrait;
 import dsqlsim.fault.Partition;
 import dsqlsim.ledger.Settings;
 import dsqlsim.txn.Plan;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.Clients;
-import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Divides DSQL's burst allowance among the fitted pools of an endpoint. Every pool fills during the stall after a region's loss, and
- * replaces its connections at each timeout. Only spare connections are cut.
+ * replaces its connections at each timeout. Only spare connections are cut. No limit of the scenario affects the size.
  */
 final class BurstShare {
     /** The number of busy connections of a small load varies by more than a factor of two. */
     private static final int LEAST = 20;
 
-    /** Leaves room for the election and the retries that follow the stall. */
-    private static final double RECOVERY_FACTOR = 1.1;
+    /** A pool keeps this multiple of its need. Its backlog then at most doubles an outage. */
+    private static final double HEADROOM = 2;
 
-    /** Any longer backlog worsens these metrics. */
-    private static final String BACKLOG_METRICS = "latency[.]transaction.*|throughput|availability-time";
 
     /** Above this share of conflicting transactions, retries use the spare connections. */
     private static final double CONTENDED_SHARE = 0.1;
@@ -36,8 +30,6 @@ final class BurstShare {
     private final Settings settings;
     private final double stallNanos;
     private final boolean partitioned;
-    /** The sum of the temporary faults that are shorter than each distinct limit on the RTO. Their backlogs can add up. */
-    private final Map<Double, Double> temporaryNanos = new LinkedHashMap<>();
 
     private final boolean needsSpare;
 
@@ -53,27 +45,7 @@ final class BurstShare {
                 + settings.distribution("membership.vote-time").mean();
         partitioned = scenario.faults().stream().anyMatch(each -> each.action() instanceof Partition);
         needsSpare = FaultTrait.NEEDS_SPARE_CONNECTIONS.holdsForAny(scenario.faults())
-                || scenario.expectations().stream()
-                        .anyMatch(each -> each.metric().matches(BACKLOG_METRICS) && !"before".equals(each.phase()));
-        List<Double> rtoNanos = new ArrayList<>();
-        if (scenario.faults().isEmpty()) {
-            scenario.objectives().forEach(each -> rtoNanos.add((double) each.rtoNanos()));
-        }
-        for (Fault fault : scenario.faults()) {
-            scenario.objectiveOf(fault).ifPresent(each -> rtoNanos.add((double) each.rtoNanos()));
-        }
-        scenario.expectations().stream()
-                .filter(each -> each.metric().equals("rto"))
-                .forEach(each -> rtoNanos.add(each.value() * 1e9));
-        rtoNanos.removeIf(each -> each < 0);
-        for (double limit : rtoNanos) {
-            temporaryNanos.computeIfAbsent(
-                    limit,
-                    rto -> scenario.faults().stream()
-                            .filter(each -> each.forNanos() > 0 && (double) each.forNanos() < rto)
-                            .mapToDouble(each -> (double) each.forNanos() * each.count())
-                            .sum());
-        }
+                ;
     }
 
     /** Returns the size of a pool. {@code all} is the share of the workloads of its endpoints, including its own. */
@@ -151,29 +123,8 @@ final class BurstShare {
                 && openings(workload) > 0
                 && !needsSpare;
         double least = 10
-                * Math.ceil(headroom(workload) * workload.client().poolOrigin().needed() / 10);
+                * Math.ceil(HEADROOM * workload.client().poolOrigin().needed() / 10);
         return cuttable ? Math.min(filled(workload), Math.max(LEAST, least)) : filled(workload);
     }
 
-    /**
-     * Returns the multiple of its need that a pool keeps: two, or more if an RTO objective needs it. With a multiple of k, the backlog
-     * extends an outage by 1 / (k - 1) of its length.
-     */
-    private double headroom(WorkloadSpec workload) {
-        long rerouteNanos = workload.routing().failover().isEmpty()
-                ? 0
-                : Math.min(workload.timeoutNanos(), settings.nanos("network.connection-timeout"));
-        double recovery = RECOVERY_FACTOR * stallNanos + (double) rerouteNanos;
-        if (rerouteNanos > 0 && workload.routing().by() == RoutingSpec.By.DNS) {
-            recovery += (settings.number("route53.failure-threshold") + 1) * (double) settings.nanos("route53.interval")
-                    + (double) workload.routing().dnsTtlNanos();
-        }
-        double headroom = 2;
-        for (Map.Entry<Double, Double> each : temporaryNanos.entrySet()) {
-            double rto = each.getKey();
-            double outage = Math.max(recovery, each.getValue());
-            headroom = Math.max(headroom, 1 + outage / Math.max(1, rto - outage));
-        }
-        return headroom;
-    }
 }

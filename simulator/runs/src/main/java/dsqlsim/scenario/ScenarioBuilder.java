@@ -4,8 +4,8 @@ import dsqlsim.architecture.Topology;
 import dsqlsim.fault.Fault;
 import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
+import dsqlsim.report.Limit;
 import dsqlsim.scenario.Scenario.ClockSpec;
-import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.scenario.Scenario.Isolation;
 import dsqlsim.scenario.Scenario.LinkDelay;
 import dsqlsim.scenario.Scenario.Objective;
@@ -27,7 +27,7 @@ public final class ScenarioBuilder {
     private List<WorkloadSpec> workloads = List.of();
     private List<Fault> faults = List.of();
     private List<Objective> objectives = List.of();
-    private List<Expectation> expectations = List.of();
+    private List<Limit> expectations = List.of();
     private Preset preset;
     private Settings settings;
     private Isolation isolation;
@@ -127,7 +127,7 @@ public final class ScenarioBuilder {
         return this;
     }
 
-    public ScenarioBuilder expectations(List<Expectation> value) {
+    public ScenarioBuilder expectations(List<Limit> value) {
         expectations = value;
         return this;
     }

@@ -1,7 +1,7 @@
 package dsqlsim.workload;
 
 import dsqlsim.vocabulary.Doubt;
-import dsqlsim.vocabulary.LimitKind;
+import dsqlsim.vocabulary.MetricKind;
 import dsqlsim.vocabulary.WarningKind;
 import dsqlsim.workload.PoolSlots.Slot;
 import java.util.ArrayList;
@@ -152,7 +152,7 @@ final class ExternalPools {
                                 at.spec().name() + ": the pool has no connection in the degraded zone "
                                         + zones.get(zone) + ", so no request met the fault there",
                                 "set the workload's 'zone'")
-                        .about(LimitKind.DOWNTIME, LimitKind.AVAILABILITY, LimitKind.LATENCY))
+                        .about(MetricKind.DOWNTIME, MetricKind.AVAILABILITY, MetricKind.LATENCY))
                 .toList();
     }
 

@@ -1,7 +1,7 @@
 package dsqlsim.workload;
 
 import dsqlsim.vocabulary.Doubt;
-import dsqlsim.vocabulary.LimitKind;
+import dsqlsim.vocabulary.MetricKind;
 import dsqlsim.vocabulary.Warning;
 import dsqlsim.vocabulary.WarningKind;
 import java.util.List;
@@ -66,18 +66,18 @@ enum LibraryCaveat {
     private Optional<Doubt> doubt(String reason, double connections) {
         return switch (this) {
             case UNTESTED_USE ->
-                omitted(reason, "set connections.on-broken to fail-once", LimitKind.AVAILABILITY, connections);
+                omitted(reason, "set connections.on-broken to fail-once", MetricKind.AVAILABILITY, connections);
             case IDLE_EXPIRY ->
-                omitted(reason, "set connections.max-age to never", LimitKind.AVAILABILITY, connections);
+                omitted(reason, "set connections.max-age to never", MetricKind.AVAILABILITY, connections);
             case RECONNECT_DELAY ->
-                omitted(reason, "allow for that wait in the limit", LimitKind.DOWNTIME, RECONNECT_SECONDS);
+                omitted(reason, "allow for that wait in the limit", MetricKind.DOWNTIME, RECONNECT_SECONDS);
             case TEST_ON_RELEASE ->
-                omitted(reason, "increase connections.pool", LimitKind.LATENCY, Double.POSITIVE_INFINITY);
+                omitted(reason, "increase connections.pool", MetricKind.LATENCY, Double.POSITIVE_INFINITY);
             default -> Optional.empty();
         };
     }
 
-    private static Optional<Doubt> omitted(String reason, String step, LimitKind limit, double error) {
+    private static Optional<Doubt> omitted(String reason, String step, MetricKind limit, double error) {
         return Optional.of(Doubt.of(WarningKind.OMITTED_BEHAVIOUR, reason, step)
                 .about(limit)
                 .within(error));

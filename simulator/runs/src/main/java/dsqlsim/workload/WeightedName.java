@@ -2,7 +2,7 @@ package dsqlsim.workload;
 
 import dsqlsim.random.Randomness;
 import dsqlsim.vocabulary.Doubt;
-import dsqlsim.vocabulary.LimitKind;
+import dsqlsim.vocabulary.MetricKind;
 import dsqlsim.vocabulary.WarningKind;
 import dsqlsim.workload.Clients.NameResolver;
 import java.util.ArrayList;
@@ -61,8 +61,8 @@ final class WeightedName implements Router {
                 + (answers.size() == 1 ? "" : "s") + ", one for each connection in use, so it varies much by seed";
         Doubt doubt = Doubt.of(WarningKind.RANDOM_CHOICE, reason, "add --repeat 20");
         return List.of(
-                doubt.about(LimitKind.AVAILABILITY, LimitKind.LATENCY),
-                doubt.about(LimitKind.DOWNTIME).within(ttlNanos / 1e9));
+                doubt.about(MetricKind.AVAILABILITY, MetricKind.LATENCY),
+                doubt.about(MetricKind.DOWNTIME).within(ttlNanos / 1e9));
     }
 
     @Override

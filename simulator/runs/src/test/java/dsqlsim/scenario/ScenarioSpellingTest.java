@@ -241,7 +241,7 @@ class ScenarioSpellingTest {
                         scenario.settings().number("aurora-global.bandwidth"),
                         scenario.expectations().stream()
                                 .map(each -> List.of(
-                                        each.metric(), each.arguments(), each.comparator(), each.value(), each.phase()))
+                                        each.metric(), each.comparator(), each.bound()))
                                 .toList())
                 .toString();
     }

@@ -13,6 +13,7 @@ import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
 import dsqlsim.report.AssessmentResult.TransactionType;
 import dsqlsim.report.CostRange;
+import dsqlsim.report.Limit;
 import dsqlsim.report.RunDoubt;
 import dsqlsim.run.Runs;
 import dsqlsim.run.conclude.KnownDoubts;
@@ -24,12 +25,11 @@ import dsqlsim.run.scale.RunFidelity;
 import dsqlsim.run.scale.ScaleModel;
 import dsqlsim.scenario.FailureObjective;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.scenario.Scenario.Objective;
 import dsqlsim.scenario.UnstatedTime;
 import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.Doubt;
-import dsqlsim.vocabulary.LimitKind;
+import dsqlsim.vocabulary.MetricKind;
 import dsqlsim.vocabulary.WarningKind;
 import dsqlsim.workload.ArrivalsSpec;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ public record MissingFacts(Scenario scenario) {
     public List<String> withoutRun() {
         List<String> facts = new ArrayList<>();
         KnownDoubts.of(scenario).stream()
-                .filter(each -> each.limits().stream().anyMatch(this::limits))
+                .filter(each -> Stream.of(MetricKind.values()).filter(each::concerns).anyMatch(this::limits))
                 .forEach(each -> facts.add(each.text()));
         boolean writes = scenario.workloads().stream()
                 .flatMap(each -> each.transactions().stream())
@@ -106,10 +106,10 @@ public record MissingFacts(Scenario scenario) {
                 || scenario.failureObjectives().stream().anyMatch(each -> each.rtoNanos() >= 0 || each.rpoNanos() >= 0);
     }
 
-    private boolean limits(LimitKind kind) {
-        boolean ofObjectives = kind == LimitKind.DOWNTIME || kind == LimitKind.DATA_LOSS;
+    private boolean limits(MetricKind kind) {
+        boolean ofObjectives = kind == MetricKind.DOWNTIME || kind == MetricKind.DATA_LOSS;
         return (ofObjectives && (hasObjective() || !hasLimits()))
-                || scenario.expectations().stream().anyMatch(each -> LimitKind.ofMetric(each.metric()) == kind);
+                || scenario.expectations().stream().anyMatch(each -> each.kind() == kind);
     }
 
     private boolean hasRtoBelow(double seconds, Disruption... types) {
@@ -127,9 +127,9 @@ public record MissingFacts(Scenario scenario) {
                 .map(FailureObjective::rtoNanos);
         boolean expected = !faults.isEmpty()
                 && scenario.expectations().stream()
-                        .filter(each -> LimitKind.ofMetric(each.metric()) == LimitKind.DOWNTIME)
+                        .filter(each -> each.kind() == MetricKind.DOWNTIME)
                         .anyMatch(each ->
-                                each.value() < seconds && !each.comparator().holds(Double.MAX_VALUE, each.value()));
+                                each.bound() < seconds && each.isUpperBound());
         return !hasLimits()
                 || expected
                 || Stream.concat(ofTypes, ofRows).anyMatch(nanos -> nanos >= 0 && nanos / 1e9 < seconds);
@@ -163,8 +163,8 @@ public record MissingFacts(Scenario scenario) {
     }
 
     private Optional<String> size() {
-        List<Expectation> limits = scenario.expectations().stream()
-                .filter(each -> each.metric().equals("cost"))
+        List<Limit> limits = scenario.expectations().stream()
+                .filter(each -> each.kind() == MetricKind.COST)
                 .toList();
         if (limits.isEmpty()
                 || scenario.topology().design().family() == Family.DSQL
@@ -174,8 +174,7 @@ public record MissingFacts(Scenario scenario) {
         return normalOperation()
                 .map(each -> CostRange.of(each.leastCost(), each.cost()))
                 .filter(range -> limits.stream()
-                        .anyMatch(each -> each.comparator().holds(range.least(), each.value())
-                                != each.comparator().holds(range.most(), each.value())))
+                        .anyMatch(each -> each.holds(range.least()) != each.holds(range.most())))
                 .map(range -> Doubt.text(
                         "The size of the instances decides a limit on the cost, which is about " + range.text(),
                         "add 'engine.capacity: VCPUS' under 'settings'"));
@@ -196,8 +195,8 @@ public record MissingFacts(Scenario scenario) {
         boolean ofRto = hasRtoBelow(time.longestSeconds(), types);
         boolean ofRequests =
                 scenario.faults().stream().anyMatch(each -> List.of(types).contains(each.disruption()))
-                        && (limits(LimitKind.AVAILABILITY)
-                                || (time == UnstatedTime.STANDBY_STALL && limits(LimitKind.LATENCY)));
+                        && (limits(MetricKind.AVAILABILITY)
+                                || (time == UnstatedTime.STANDBY_STALL && limits(MetricKind.LATENCY)));
         if (!ofRto && !ofRequests) {
             return Optional.empty();
         }
@@ -243,11 +242,9 @@ public record MissingFacts(Scenario scenario) {
     }
 
     private List<String> latencyMargins() {
-        List<Expectation> limits = scenario.expectations().stream()
-                .filter(each -> LimitKind.ofMetric(each.metric()) == LimitKind.LATENCY)
-                .filter(each -> each.phase().equals(Expectation.WHOLE)
-                        && !each.comparator().holds(Double.MAX_VALUE, each.value())
-                        && each.value() < 1)
+        List<Limit> limits = scenario.expectations().stream()
+                .filter(each -> each.kind() == MetricKind.LATENCY)
+                .filter(each -> each.period().isWhole() && each.isUpperBound() && each.bound() < 1)
                 .toList();
         if (limits.isEmpty()
                 || scenario.topology().design().family() != Family.DSQL

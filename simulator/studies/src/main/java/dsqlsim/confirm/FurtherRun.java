@@ -34,7 +34,7 @@ record FurtherRun(RunLimits limits, @Nullable Long longerSeconds) {
         // Only a limit on what the safety checks count needs them.
         boolean checks = scenario.expectations().stream()
                 .anyMatch(
-                        each -> MetricCatalog.find(each.metric()).orElseThrow().isCountedByChecks());
+                        each -> MetricCatalog.of(each.metric()).isCountedByChecks());
         RunLimits limits = simulate(brief, firstSeed, seed, checks).limits();
         double longestRto = limits.readings().stream()
                 .filter(each -> each.limit().kind() == LimitForm.RTO

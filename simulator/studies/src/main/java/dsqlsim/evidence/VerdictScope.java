@@ -2,6 +2,7 @@ package dsqlsim.evidence;
 
 import dsqlsim.fault.Action;
 import dsqlsim.fault.Outage;
+import dsqlsim.report.Limit;
 import dsqlsim.report.UnjudgedExpectations;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.vocabulary.Warning;
@@ -15,14 +16,14 @@ public final class VerdictScope {
     /** Returns the warning that names a scenario's expectations, for a command that judges only objectives; empty without any. */
     public static List<String> unjudgedExpectations(Scenario scenario) {
         return UnjudgedExpectations.warnings(
-                scenario.expectations().stream().map(Scenario.Expectation::text).toList());
+                scenario.expectations().stream().map(Limit::text).toList());
     }
 
     /** Does the same for a command that also enforces a {@link DuplicateBan}. */
     public static List<String> unjudgedBesideBan(Scenario scenario) {
         return UnjudgedExpectations.warnings(scenario.expectations().stream()
                 .filter(each -> !each.bansDuplicates())
-                .map(Scenario.Expectation::text)
+                .map(Limit::text)
                 .toList());
     }
 

@@ -8,10 +8,10 @@ import dsqlsim.explore.KeptFailure;
 import dsqlsim.explore.KeptFolder;
 import dsqlsim.explore.PassEvidence;
 import dsqlsim.report.DuplicateCommits;
+import dsqlsim.report.Limit;
 import dsqlsim.report.SearchResult.KeptTries;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.text.Figures;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -175,7 +175,7 @@ final class FailureSequence implements RandomGenerator<Dsqlsim> {
                     .strip());
         }
         List<String> unjudged = system.expectations().stream()
-                .map(Expectation::text)
+                .map(Limit::text)
                 .filter(each -> !judged.contains(each))
                 .toList();
         if (!unjudged.isEmpty()) {

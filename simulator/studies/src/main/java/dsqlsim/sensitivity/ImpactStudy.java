@@ -29,6 +29,8 @@ import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.UnusedSettings;
 import dsqlsim.significance.Significance;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -224,7 +226,7 @@ public final class ImpactStudy {
             if (summary.leavesOpen(StudySummary.DOWNTIME)) {
                 Trial longer = RecoveryRanges.followed(recorded, its, RunRequest.recovery(ScaleModel.NONE));
                 Map<String, Double> followed = longer.figures(List.of());
-                followed.keySet().removeIf(each -> !each.matches("(r[tp]o|downtime|data-at-risk|lost)([( ].*)?"));
+                followed.keySet().removeIf(each -> !MetricKey.hasKind(each, MetricKind.DOWNTIME) && !MetricKey.hasKind(each, MetricKind.DATA_LOSS));
                 figures.putAll(followed);
                 summary = longer.summary();
             }

@@ -4,6 +4,7 @@ import dsqlsim.fault.Fault;
 import dsqlsim.parallel.RunScheduler;
 import dsqlsim.parallel.Tasks;
 import dsqlsim.render.narrative.WorstOutage;
+import dsqlsim.report.Limit;
 import dsqlsim.report.ObservedOutages;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.Outages;
@@ -12,7 +13,6 @@ import dsqlsim.report.Replications.WorstRun;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.BriefScenario;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.text.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -122,11 +122,11 @@ final class WaitReplays {
                 .filter(each -> each.atNanos() < endNanos
                         && scenario.faults().stream().anyMatch(own -> own.id().equals(each.id())))
                 .toList();
-        List<Expectation> expectations = changed.expectations().stream()
+        List<Limit> expectations = changed.expectations().stream()
                 .filter(each -> scenario.expectations().stream()
                         .anyMatch(own -> own.text().equals(each.text())))
-                .filter(each -> each.phase().equals(Expectation.WHOLE)
-                        || faults.stream().anyMatch(fault -> fault.id().equals(each.phase())))
+                .filter(each -> each.period().isWhole()
+                        || faults.stream().anyMatch(fault -> each.period().covers(fault.id())))
                 .toList();
         return BriefScenario.of(changed.toBuilder()
                 .faults(faults)

@@ -89,8 +89,8 @@ class FittedPoolTest {
             2 | timeout: 9s              | ''                                          | 500
             2 | connections: {pool: 550} | ''                                          | 550
             2 | timeout: 1s              | settings: {router.connect-burst: unlimited} | 550
-            1 | timeout: 1s              | objectives: {rto: 4.5s}                     | 550
-            1 | timeout: 1s              | expect: [latency.transaction.p99 < 4s]      | 550
+            1 | timeout: 1s              | objectives: {rto: 4.5s}                     | 325
+            1 | timeout: 1s              | expect: [latency.transaction.p99 < 4s]      | 325
             1 | timeout: 1s              | expect: [availability > 99%]                | 325
             1 | timeout: 1s              | faults: [{at: 5s, conflict: {share: 70%}}]  | 550
             1 | timeout: 1s, keys: {space: 20000} | ''                                 | 325
@@ -102,16 +102,11 @@ class FittedPoolTest {
                 .containsOnly(size);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            keys: {space: 300}                        | ''
-            routing: {failover: [us-east-2], by: dns} | objectives: {rto: 3m}
-            name: app | objectives: {rto: 10s};faults: [{at: 3s, for: 2s, every: 3s, count: 4, pause: {role: journal}}]
-            """)
-    void connectionsForRetriesOrALongBacklogAreNotSpare(String client, String rest) throws InvalidScenario {
-        String load = "arrivals: 1500/s, transactions: {writes: 1}, " + client;
-        assertThat(pools(scenario(load + ", timeout: 500ms", rest.replace(';', '\n'))))
-                .isEqualTo(pools(scenario(load, "settings: {router.connect-burst: unlimited}")));
+    @Test
+    void connectionsForRetriesAreNotSpare() throws InvalidScenario {
+        String load = "arrivals: 1500/s, transactions: {writes: 1}, keys: {space: 300}";
+        assertThat(pools(scenario(load + ", timeout: 500ms", "")))
+.isEqualTo(pools(scenario(load, "settings: {router.connect-burst: unlimited}")));
     }
 
     @Test

@@ -7,6 +7,7 @@ import dsqlsim.cli.Driller.PreparedDrill;
 import dsqlsim.drill.LivePass.LiveResult;
 import dsqlsim.report.DrillFacts;
 import dsqlsim.report.RunResult;
+import dsqlsim.run.conclude.Trial;
 import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.Warning;
 import dsqlsim.vocabulary.WarningKind;
@@ -154,7 +155,7 @@ public final class JdbcDriller implements Driller {
                         + " sessions. Your application may open more, and recover sooner or exhaust the server.");
             }
             DrillFaults faults = new DrillFaults(request, commands, live, audit.firstLossNanos());
-            RunResult replayed = replay(recording, live, audit, faults);
+            Trial replayed = replay(recording, live, audit, faults);
             DrillFacts measurement = new DrillFacts(
                     live.schedule().wasKept(),
                     live.schedule().longestDelaySeconds(),
@@ -169,13 +170,12 @@ public final class JdbcDriller implements Driller {
             return MeasuredResult.of(replayed, request, measurement, faults, all);
         }
 
-        private RunResult replay(AnswerRecording recording, LiveResult live, MarkAudit audit, DrillFaults faults) {
+        private Trial replay(AnswerRecording recording, LiveResult live, MarkAudit audit, DrillFaults faults) {
             Pass pass = new Pass(request, DrillGateway.Wire.NONE, audit::isLost);
-            RunResult result = pass.run(faults.all(), live.endNanos(), List.of(faults.evidence), simulation -> {
+            Trial result = pass.run(faults.all(), live.endNanos(), List.of(faults.evidence), simulation -> {
                         recording.replay(arrival -> pass.deliver(simulation, arrival.atNanos(), arrival));
                         simulation.runUntil(live.endNanos());
-                    })
-                    .result();
+                    });
             if (pass.digest() != live.digest()) {
                 throw new IllegalStateException("the replay of the drill differs from the live pass");
             }

@@ -2,12 +2,15 @@ package dsqlsim.drill;
 
 import dsqlsim.cli.Driller.DrillRequest;
 import dsqlsim.diagnosis.DrillReading;
+import dsqlsim.report.Caveat;
 import dsqlsim.report.DrillFacts;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.Extent;
 import dsqlsim.report.FaultEvidence.EvidenceGap;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryPoint;
+import dsqlsim.report.Limit;
+import dsqlsim.report.LimitEvidence;
 import dsqlsim.report.RunInputs;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.ScenarioSource;
@@ -16,12 +19,16 @@ import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.run.conclude.Reproduction;
-import dsqlsim.scenario.Scenario.Expectation;
+import dsqlsim.run.conclude.Trial;
 import dsqlsim.scenario.ScenarioInputs;
 import dsqlsim.scenario.UnusedSettings;
 import dsqlsim.text.Durations;
 import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.EventTypes;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricKind;
+import dsqlsim.vocabulary.MetricName;
+import dsqlsim.vocabulary.MetricPeriod.PeriodType;
 import dsqlsim.vocabulary.Warning;
 import dsqlsim.vocabulary.WarningKind;
 import dsqlsim.workload.WorkloadSpec;
@@ -29,34 +36,38 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Makes the result of the replay a measured one. It removes what only a simulation knows, and has the judge apply the drill's caveats. */
 final class MeasuredResult {
-    private static final Pattern LOSS_METRIC = Pattern.compile("(rpo|lost)([( ].*)?");
-    /** The metrics that follow from the clients' requests and the audit alone. */
-    private static final Pattern CLIENT_METRIC = Pattern.compile(
-            "(rpo|lost|rto|endpoint-rto|availability|availability-time"
-                    + "|abort-rate|aborted\\.\\w+|retry-amplification|throughput|gave-up|unknown|latency\\.[\\w.]+)([( ].*)?");
-
-    /** The metrics that requests without a connection make worse. */
-    private static final Pattern SERVICE_METRIC =
-            Pattern.compile("(rto|endpoint-rto|availability|retry-amplification|throughput|gave-up|latency).*");
-
     private static final Pattern CLIENT_PARAMETER = Pattern.compile("(routing|connections|measure|route53)\\..*");
-    private static final List<String> PHASES = List.of(Expectation.WHOLE, "before");
     private static final double GAP_SECONDS = 2e-9;
 
     private MeasuredResult() {}
 
     /** Returns false for an expectation on the database's internals, or on the time of one of the scenario's own faults. */
-    static boolean canJudge(Expectation expectation) {
-        return CLIENT_METRIC.matcher(expectation.metric()).matches() && PHASES.contains(expectation.phase());
+    static boolean canJudge(Limit expectation) {
+        return isOfClients(expectation.metric()) && (expectation.period().isWhole() || expectation.period().is(PeriodType.BEFORE));
     }
 
-    static RunResult of(
-            RunResult replayed, DrillRequest request, DrillFacts measurement, DrillFaults faults, List<Warning> notes) {
-        boolean hosted = request.scenario().workloads().stream().anyMatch(WorkloadSpec::hosted);
+    /** Returns true for a metric that follows from the clients' requests and the audit alone. */
+    private static boolean isOfClients(MetricKey metric) {
+        MetricName name = metric.name();
+        return switch (metric.kind()) {
+            case DOWNTIME, AVAILABILITY, LATENCY -> true;
+            // The audit reads the writes back, so it cannot tell a lost one from an unavailable or overwritten one.
+            case DATA_LOSS -> name == MetricName.RPO || name == MetricName.LOST;
+            case ABORTS -> name != MetricName.ABORTS_ON;
+            case THROUGHPUT -> name == MetricName.THROUGHPUT;
+            case UNCERTAIN_COMMITS -> name == MetricName.UNKNOWN;
+            case RECOVERY_STEP, INTERNAL_WAIT, ANOMALIES, CLUSTER_SIZE, EVENTS, COST, SAFETY -> false;
+        };
+    }
+
+    static RunResult of(Trial trial, DrillRequest request, DrillFacts measurement, DrillFaults faults, List<Warning> notes) {
+        RunResult replayed = trial.result();
+boolean hosted = request.scenario().workloads().stream().anyMatch(WorkloadSpec::hosted);
         List<FaultResult> doubted = replayed.faults().stream()
                 .map(each -> withDoubt(
                         each, faults.whyUnverified(each, replayed.faults()).orElse(null)))
@@ -64,15 +75,15 @@ final class MeasuredResult {
         List<FaultResult> judged = doubted.stream()
                 .map(each -> judged(each, measurement, replayed.run().simulated(), hosted))
                 .toList();
-        List<ExpectationResult> expectations = expectations(replayed, request, measurement, doubted, hosted);
+        List<ExpectationResult> expectations = expectations(trial, request, measurement, doubted, hosted);
         faults.commands
                 .cleanupFailure()
                 .ifPresent(each ->
                         expectations.add(new ExpectationResult("clean-up", null, Verdict.UNKNOWN, 0, null, each)));
         Map<String, Double> metrics = new LinkedHashMap<>(replayed.metrics());
-        metrics.keySet().removeIf(CLIENT_METRIC.asMatchPredicate().negate());
+        metrics.keySet().removeIf(name -> MetricKey.parse(name).filter(MeasuredResult::isOfClients).isEmpty());
         if (measurement.audit() == null) {
-            metrics.replaceAll((name, value) -> LOSS_METRIC.matcher(name).matches() ? null : value);
+            metrics.replaceAll((name, value) -> MetricKey.hasKind(name, MetricKind.DATA_LOSS) ? null : value);
         }
         ScenarioSource source = replayed.scenario();
         RunInputs offered =
@@ -90,7 +101,7 @@ final class MeasuredResult {
                         .map(MeasuredResult::withoutGaps)
                         .toList())
                 .expectations(expectations)
-                .verdict(VerdictRules.run(List.of(), expectations, judged, replayed.workloads()))
+                .verdict(VerdictRules.run(List.of(), expectations, judged, replayed.workloads(), List.of()))
                 .metrics(metrics)
                 .cost(null)
                 .contention(null)
@@ -141,49 +152,38 @@ final class MeasuredResult {
         return reason == null ? judged : withDoubt(judged.withGap(EvidenceGap.DRILL_BOUNDS), reason);
     }
 
-    private static List<ExpectationResult> expectations(
-            RunResult replayed,
+    private static List<ExpectationResult> expectations(Trial replayed,
             DrillRequest request,
             DrillFacts measurement,
             List<FaultResult> faults,
             boolean hosted) {
-        List<Expectation> stated = request.scenario().expectations().stream()
-                .filter(MeasuredResult::canJudge)
-                .toList();
         String doubt = faults.stream()
                 .map(each -> each.findings().notCompleted())
                 .filter(each -> each != null)
                 .findFirst()
                 .orElse(faults.isEmpty() ? "the drill saw no fault" : null);
         List<ExpectationResult> judged = new ArrayList<>();
-        for (int i = 0; i < stated.size(); i++) {
-            Expectation expectation = stated.get(i);
-            ExpectationResult result = replayed.expectations().get(i);
+        for (LimitEvidence evidence : replayed.evidence()) {
+            Limit limit = evidence.limit();
+            List<Caveat> caveats = new ArrayList<>();
+            if (evidence.verdict() == Verdict.MISSED && ownWaitCanMiss(limit, replayed.result(), measurement)) {
+                caveats.add(Caveat.noVerdict(DrillReading.HELD_BACK));
+            }
             String reason = measurement.whyUnverified();
-            if (LOSS_METRIC.matcher(expectation.metric()).matches()) {
+            if (limit.kind() == MetricKind.DATA_LOSS) {
                 reason = doubt == null ? DrillReading.whyLossUnknown(measurement) : doubt;
-            } else if (expectation.metric().endsWith("rto")) {
+            } else if (limit.kind() == MetricKind.DOWNTIME) {
                 reason = doubt;
-                result = withinError(result, expectation.value(), measurement);
+                withinError(evidence, measurement).ifPresent(caveats::add);
             }
-            if (result.verdict() == Verdict.MISSED && ownWaitCanMiss(expectation, replayed, measurement)) {
-                result = new ExpectationResult(
-                        result.text(),
-                        result.value(),
-                        Verdict.UNKNOWN,
-                        result.line(),
-                        result.unit(),
-                        DrillReading.HELD_BACK);
+            if (reason != null) {
+                caveats.add(Caveat.noPass(reason));
             }
-            boolean ofService = expectation.metric().matches("rto|availability.*")
-                    && expectation.phase().equals(Expectation.WHOLE);
-            if (reason == null
-                    && ofService
-                    && hosted
-                    && DrillReading.stopsApplications(request.faultType().label())) {
-                reason = DrillReading.DATABASE_ONLY;
+            boolean ofService = limit.name() == MetricName.RTO || limit.kind() == MetricKind.AVAILABILITY;
+            if (ofService && limit.period().isWhole() && hosted && DrillReading.stopsApplications(request.faultType().label())) {
+                caveats.add(Caveat.noPass(DrillReading.DATABASE_ONLY));
             }
-            judged.add(reason == null ? result : VerdictRules.unverified(result, reason, null));
+            judged.add(evidence.with(caveats).asExpectation());
         }
         if (faults.isEmpty() && !request.scenario().objectives().isEmpty()) {
             judged.add(new ExpectationResult("objectives", null, Verdict.UNKNOWN, 0, null, doubt));
@@ -192,27 +192,26 @@ final class MeasuredResult {
     }
 
     /** Returns true if the logins that the drill held back can be the reason why an expectation is missed. */
-    private static boolean ownWaitCanMiss(Expectation expectation, RunResult replayed, DrillFacts measurement) {
-        if (measurement.heldBackAt().isEmpty()
-                || !expectation.phase().equals(Expectation.WHOLE)
-                || !SERVICE_METRIC.matcher(expectation.metric()).matches()) {
+    private static boolean ownWaitCanMiss(Limit limit, RunResult replayed, DrillFacts measurement) {
+        if (measurement.heldBackAt().isEmpty() || !limit.period().isWhole()) {
             return false;
         }
-        return !expectation.metric().contains("rto")
-                || replayed.faults().stream()
-                        .map(each -> DrillReading.of(
-                                each, measurement, replayed.run().simulated(), false))
-                        .allMatch(each -> each.least() <= expectation.value());
+        return switch (limit.kind()) {
+            case DOWNTIME -> replayed.faults().stream()
+                    .map(each -> DrillReading.of(each, measurement, replayed.run().simulated(), false))
+                    .allMatch(each -> each.least() <= limit.bound());
+            case AVAILABILITY, THROUGHPUT, LATENCY -> true;
+            case ABORTS -> limit.name() == MetricName.RETRY_AMPLIFICATION;
+            case RECOVERY_STEP, DATA_LOSS, UNCERTAIN_COMMITS, INTERNAL_WAIT, ANOMALIES, CLUSTER_SIZE, EVENTS, COST, SAFETY -> false;
+        };
     }
 
-    /** Makes an expectation on an RTO unknown if its limit lies within the error of the measurement. */
-    private static ExpectationResult withinError(ExpectationResult result, double limit, DrillFacts measurement) {
-        Double value = result.value();
-        if (value == null || Math.abs(value - limit) >= DrillReading.error(measurement, value)) {
-            return result;
-        }
-        String found = Figures.duration(value) + ", with an error of up to " + Figures.duration(measurement.rtoError());
-        return new ExpectationResult(result.text(), value, Verdict.UNKNOWN, result.line(), result.unit(), found);
+    /** Returns a caveat if the limit on a downtime lies within the error of the measurement. */
+    private static Optional<Caveat> withinError(LimitEvidence evidence, DrillFacts measurement) {
+        Double value = evidence.value();
+        return value == null || Math.abs(value - evidence.limit().bound()) >= DrillReading.error(measurement, value)
+                ? Optional.empty()
+                : Optional.of(Caveat.noVerdict("the drill has an error of up to " + Figures.duration(measurement.rtoError())));
     }
 
     private static List<Warning> warnings(
@@ -229,7 +228,7 @@ final class MeasuredResult {
         warnings.addAll(Warning.all(WarningKind.DRILL_CONDITION, faults.warnings(replayed.faults())));
         List<String> skipped = request.scenario().expectations().stream()
                 .filter(each -> !canJudge(each))
-                .map(Expectation::text)
+                .map(Limit::text)
                 .toList();
         if (!skipped.isEmpty()) {
             warnings.add(new Warning(

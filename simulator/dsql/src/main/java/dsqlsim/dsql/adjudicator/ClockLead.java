@@ -3,7 +3,7 @@ package dsqlsim.dsql.adjudicator;
 import dsqlsim.dsql.cluster.Config;
 import dsqlsim.dsql.crossbar.JournalFeed;
 import dsqlsim.vocabulary.Doubt;
-import dsqlsim.vocabulary.LimitKind;
+import dsqlsim.vocabulary.MetricKind;
 import dsqlsim.vocabulary.WarningKind;
 import java.util.List;
 
@@ -129,7 +129,7 @@ public final class ClockLead {
                             "the abort rate and the commit latency can be too low: "
                                     + "the lead of commit timestamps did not cover the clock error bound",
                             config.autoLead ? "increase adjudicator.lease" : "set 'adjudicator.lead: auto'")
-                    .about(LimitKind.ABORTS, LimitKind.LATENCY));
+                    .about(MetricKind.ABORTS, MetricKind.LATENCY));
         }
     }
 

@@ -10,6 +10,7 @@ import dsqlsim.measure.downtime.DowntimeDoubt.DoubtKind;
 import dsqlsim.measure.downtime.DowntimeJudge.Exposure;
 import dsqlsim.measure.downtime.DowntimeJudge.Observation;
 import dsqlsim.measure.downtime.DowntimeJudge.SeriesDowntime;
+import dsqlsim.measure.loss.Loss;
 import dsqlsim.measure.outage.MeasuredSeries;
 import dsqlsim.measure.outage.PlanQueries;
 import dsqlsim.measure.outage.RunOutages;
@@ -27,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -35,13 +37,23 @@ import java.util.stream.Stream;
  *
  * @param clients the series of clients: each region, followed by its workloads, each followed by its transaction types
  * @param unproven see {@link UnprovenOutages}
+ * @param examined the outages of each series of clients and of endpoints, before any limit was applied to them
  */
 public record FaultRecovery(
         RunOutages run,
         int fault,
         List<SeriesDowntime> clients,
         Supplier<RecoveryTimes> lazyTimes,
-        Optional<DowntimeDoubt> unproven) {
+        Optional<DowntimeDoubt> unproven,
+        List<SeriesEvidence> examined) {
+
+    /** The outages that a fault is charged with in one series, with the other evidence about it. */
+    record SeriesEvidence(SeriesCharges charged, Observation seen) {
+        SeriesDowntime judge(FaultEntry limit) {
+            return DowntimeJudge.judge(charged, seen, limit);
+        }
+    }
+
     /** Selects the outages of a series that the fault is charged with. */
     public interface Charges {
         /** {@code decisive} is true for outages that an objective judges. Only they are worth a control run. */
@@ -50,34 +62,50 @@ public record FaultRecovery(
 
     /** Charges and judges each series of a run. {@code omitted} holds the faults that the run lacks. */
     public static FaultRecovery of(RunOutages run, int fault, Set<Integer> omitted, Charges charges) {
-        List<SeriesDowntime> clients = new ArrayList<>();
+        List<SeriesEvidence> examined = new ArrayList<>();
         List<SeriesCharges> tolerated = new ArrayList<>();
-        List<SeriesDowntime> endpoints = new ArrayList<>();
         if (!run.injectionsOf(fault).isEmpty()) {
             // Clients come first, because the other series use only the control runs that were made for them.
             for (MeasuredSeries region : run.origins()) {
-                run.withSubsets(region).forEach(each -> clients.add(judge(run, fault, each, charges)));
+                run.withSubsets(region).forEach(each -> examined.add(examine(run, fault, each, charges)));
             }
             for (MeasuredSeries region : run.origins()) {
                 for (MeasuredSeries each : run.workloadsOf(region.id())) {
                     tolerated.add(new SeriesCharges(each.id(), charges.of(each, each.tolerated(), false)));
                 }
             }
-            run.endpoints().forEach(each -> endpoints.add(judge(run, fault, each, charges)));
+            run.endpoints().forEach(each -> examined.add(examine(run, fault, each, charges)));
         }
-        // Beside a proven miss, a silence decides nothing. A lax objective would not have raised that doubt.
-        if (clients.stream()
-                .anyMatch(each ->
-                        each.provenNanos() > run.plan().faults().get(fault).rtoNanos())) {
-            clients.replaceAll(SeriesDowntime::withoutSilences);
-        }
-        Supplier<RecoveryTimes> times =
-                new Lazy<>(() -> new RecoveryTimes(run, fault, omitted, clients, tolerated, endpoints));
-        return new FaultRecovery(
-                run, fault, List.copyOf(clients), times, new UnprovenOutages(run, fault).find(clients));
+        FaultEntry entry = run.plan().faults().get(fault);
+        List<SeriesDowntime> clients = judge(examined, SeriesId::ofClients, entry);
+        List<SeriesDowntime> endpoints = examined.stream().filter(each -> !each.charged.series().ofClients()).map(each -> each.judge(entry)).toList();
+        Supplier<RecoveryTimes> times = new Lazy<>(() -> new RecoveryTimes(run, fault, omitted, clients, tolerated, endpoints));
+        return new FaultRecovery(run, fault, clients, times, new UnprovenOutages(run, fault, entry).find(clients), examined);
     }
 
-    private static SeriesDowntime judge(RunOutages run, int fault, MeasuredSeries series, Charges charges) {
+    /** Judges the same outages of some series against another limit. The series take the place of {@link #clients}. No figure changes. */
+    public FaultRecovery against(long limitNanos, Predicate<SeriesId> asked) {
+        FaultEntry limit = entry().withRto(limitNanos);
+        // An endpoint that no client used during the fault says nothing about it.
+        List<SeriesDowntime> judged = judge(examined, asked, limit).stream()
+                .filter(each -> each.series().ofClients() || each.hasOutage() || each.met())
+                .toList();
+        List<SeriesDowntime> ofClients = judged.stream().filter(each -> each.series().ofClients()).toList();
+        return new FaultRecovery(run, fault, judged, lazyTimes, new UnprovenOutages(run, fault, limit).find(ofClients), examined);
+    }
+
+    private static List<SeriesDowntime> judge(List<SeriesEvidence> examined, Predicate<SeriesId> asked, FaultEntry limit) {
+        List<SeriesDowntime> judged = examined.stream()
+                .filter(each -> asked.test(each.charged.series()))
+                .map(each -> each.judge(limit))
+                .toList();
+        // Beside a proven miss, a silence decides nothing. A lax objective would not have raised that doubt.
+        return judged.stream().anyMatch(each -> each.provenNanos() > limit.rtoNanos())
+                ? judged.stream().map(SeriesDowntime::withoutSilences).toList()
+                : judged;
+    }
+
+    private static SeriesEvidence examine(RunOutages run, int fault, MeasuredSeries series, Charges charges) {
         FaultEntry entry = run.plan().faults().get(fault);
         SeriesId id = series.id();
         SeriesCharges charged =
@@ -110,7 +138,7 @@ public record FaultRecovery(
                 downAtEnd,
                 details.endedByChance(charged),
                 released);
-        return DowntimeJudge.judge(charged, seen, entry);
+        return new SeriesEvidence(charged, seen);
     }
 
     private static long pauseNanos(RunOutages run, int fault, MeasuredSeries series, long time) {
@@ -137,8 +165,7 @@ public record FaultRecovery(
                 .toList();
 
         // A pool's successful connections do not show that transactions would have been served.
-        boolean tested = clients.stream()
-                .anyMatch(each -> each.hasOutage() || (each.series().carriesTransactions() && each.met()));
+        boolean tested = clients.stream().anyMatch(each -> each.hasOutage() || (each.series().carriesTransactions() && each.met()));
         return doubts.isEmpty() && !tested && !run.injectionsOf(fault).isEmpty()
                 ? List.of(new DowntimeDoubt(DoubtKind.NO_REQUEST, null, 0))
                 : doubts;
@@ -169,6 +196,15 @@ public record FaultRecovery(
                         .mapToDouble(each -> each.range().least())
                         .reduce(0, Math::max))
                 : MeasuredRange.atLeast(provenNanos() / 1e9);
+    }
+
+    /** Returns the range of the RTO together with the damage of a mistake, which lasts until a restore ends. */
+    public MeasuredRange range(Loss loss) {
+        return switch (loss.damage()) {
+            case LASTING -> MeasuredRange.exactly(Double.POSITIVE_INFINITY);
+            case RESTORING -> MeasuredRange.atLeast(provenNanos() / 1e9);
+            default -> range();
+        };
     }
 
     /** True if the run shows the whole downtime. */

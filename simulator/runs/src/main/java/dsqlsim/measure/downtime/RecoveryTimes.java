@@ -91,14 +91,6 @@ public final class RecoveryTimes {
                 / 1e9;
     }
 
-    /** Returns the longest downtime in seconds of some series, without the last part of each outage that no request resolves. */
-    public double resolvedSeconds(Predicate<SeriesId> asked) {
-        return Stream.of(judged)
-                        .filter(each -> each != null && asked.test(each.series()))
-                        .mapToLong(each -> each.counted().resolvedNanos())
-                        .reduce(0, Math::max)
-                / 1e9;
-    }
 
     /** A pool's last attempt to connect can be under way when the run ends, so that alone leaves no doubt. */
     private static boolean isUnconfirmed(SeriesDowntime series) {

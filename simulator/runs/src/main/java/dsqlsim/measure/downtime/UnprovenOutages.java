@@ -23,10 +23,10 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Finds the evidence of a miss that is too weak for an outage. It leaves an RTO objective in doubt. */
-record UnprovenOutages(RunOutages run, int fault) {
+record UnprovenOutages(RunOutages run, int fault, FaultEntry entry) {
     /** Returns the first such doubt about a fault whose measured downtime meets its objective. */
     Optional<DowntimeDoubt> find(List<SeriesDowntime> clients) {
-        FaultEntry entry = run.plan().faults().get(fault);
+        
         if (entry.rtoNanos() == MeasurePlan.NONE
                 || clients.stream().anyMatch(each -> each.provenNanos() > entry.rtoNanos())) {
             return Optional.empty();

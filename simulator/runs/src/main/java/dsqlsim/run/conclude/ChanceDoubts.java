@@ -1,26 +1,29 @@
 package dsqlsim.run.conclude;
 
+import dsqlsim.collect.Lazy;
 import dsqlsim.measure.ResultBuilder;
 import dsqlsim.metric.Measures;
 import dsqlsim.report.AbortSample;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.Limit;
 import dsqlsim.report.Outages;
 import dsqlsim.report.WorkloadInterval;
 import dsqlsim.report.WorkloadInterval.IntervalService;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.run.play.FinishedRun;
-import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.Doubt;
 import dsqlsim.vocabulary.EventTypes;
-import dsqlsim.vocabulary.LimitKind;
+import dsqlsim.vocabulary.MetricKind;
+import dsqlsim.vocabulary.MetricName;
 import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.vocabulary.WarningKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Finds the passes that another seed can reverse. */
 record ChanceDoubts(FinishedRun run, ResultBuilder builder, Measures measures) {
@@ -91,7 +94,7 @@ record ChanceDoubts(FinishedRun run, ResultBuilder builder, Measures measures) {
         return error <= 0
                 ? Optional.empty()
                 : Optional.of(Doubt.of(WarningKind.RANDOM_TIMERS, reason, RunDoubts.REPEAT)
-                        .about(LimitKind.DOWNTIME)
+                        .about(MetricKind.DOWNTIME)
                         .aboutFault(fault.id())
                         .within(error));
     }
@@ -125,24 +128,22 @@ record ChanceDoubts(FinishedRun run, ResultBuilder builder, Measures measures) {
     /** Returns a doubt for each limit on the whole run's availability that fails if the outages are longer by a factor. */
     private List<Doubt> aboutAvailability(Doubt timers, double factor) {
         List<Doubt> doubts = new ArrayList<>();
-        for (Expectation limit : run.scenario().expectations()) {
-            Double value =
-                    limit.metric().startsWith("availability") && limit.phase().equals(Expectation.WHOLE)
-                            ? measures.value(limit.metric(), limit.arguments(), limit.phase())
-                            : null;
-            if (value != null && value < 1 && !limit.comparator().holds(1 - (1 - value) * factor, limit.value())) {
-                doubts.add(timers.aboutExpectation(limit.text()));
+        for (Limit limit : run.scenario().expectations()) {
+            boolean share = limit.kind() == MetricKind.AVAILABILITY && limit.name().isHigherBetter();
+            Double value = share && limit.period().isWhole() ? measures.value(limit.metric()) : null;
+            if (value != null && value < 1 && !limit.holds(1 - (1 - value) * factor)) {
+doubts.add(timers.aboutExpectation(limit.text()));
             }
         }
         return doubts;
     }
 
-    private Optional<Doubt> abortRate(Expectation limit) {
-        if (!limit.metric().equals("abort-rate")) {
+    private Optional<Doubt> abortRate(Limit limit) {
+        if (limit.name() != MetricName.ABORT_RATE) {
             return Optional.empty();
         }
-        return measures.abortRateInterval(limit.arguments(), limit.phase())
-                .filter(ends -> ends.get(0) < limit.value() && limit.value() < ends.get(1))
+        return measures.abortRateInterval(limit.metric())
+                .filter(ends -> ends.get(0) < limit.bound() && limit.bound() < ends.get(1))
                 .map(ends -> "the limit lies inside the abort rate's 95 % interval, " + AbortSample.text(ends))
                 .map(each -> Doubt.of(WarningKind.SAMPLING_ERROR, each, LONGER).aboutExpectation(limit.text()));
     }
@@ -156,42 +157,37 @@ record ChanceDoubts(FinishedRun run, ResultBuilder builder, Measures measures) {
         return failed < FEWEST_UNSERVED
                 ? Optional.empty()
                 : Optional.of(Doubt.of(WarningKind.SAMPLING_ERROR, reason, LONGER)
-                        .about(LimitKind.AVAILABILITY)
+                        .about(MetricKind.AVAILABILITY)
                         .within(STANDARD_ERRORS * Math.sqrt((double) failed)));
     }
 
-    /** Returns a doubt for each passing RTO with a long period that was almost an outage. */
+    /** Returns a doubt for each limit on the downtime with a longer period that was almost an outage. */
     private List<Doubt> marginalShares(List<FaultResult> faults, List<WorkloadResult> workloads) {
-        List<FaultResult> passing = faults.stream()
-                .filter(each ->
-                        DoubtedLimits.isWithinRto(each) && each.objective().served() != null)
-                .toList();
-        if (passing.isEmpty()) {
-            return List.of();
+        List<Doubt> doubts = new ArrayList<>();
+        Supplier<List<WorkloadInterval>> rows = new Lazy<>(() -> builder.withPeriods(workloads).stream().flatMap(each -> each.intervals().stream()).toList());
+        for (FaultResult fault : faults) {
+            Doubt doubt = Doubt.of(WarningKind.SAMPLING_ERROR, "a few more unserved requests would be an outage of '" + fault.id() + "'", RunDoubts.REPEAT)
+                    .about(MetricKind.DOWNTIME)
+                    .aboutFault(fault.id());
+            for (Limit limit : run.scenario().downtimeLimits(fault)) {
+                if (limit.holds(fault.downtime().seconds()) && rows.get().stream().anyMatch(row -> isAlmostOutage(row, fault, limit))) {
+                    doubts.add(limit.isExpectation() ? doubt.aboutExpectation(limit.text()) : doubt);
+                }
+            }
         }
-        List<WorkloadInterval> rows = builder.withPeriods(workloads).stream()
-                .flatMap(each -> each.intervals().stream())
-                .toList();
-        return passing.stream()
-                .filter(fault -> rows.stream().anyMatch(row -> isAlmostOutage(row, fault)))
-                .map(fault -> Doubt.of(
-                                WarningKind.SAMPLING_ERROR,
-                                "a few more unserved requests would be an outage of '" + fault.id() + "'",
-                                RunDoubts.REPEAT)
-                        .about(LimitKind.DOWNTIME)
-                        .aboutFault(fault.id()))
-                .toList();
+        return doubts;
     }
 
-    private static boolean isAlmostOutage(WorkloadInterval row, FaultResult fault) {
+    private boolean isAlmostOutage(WorkloadInterval row, FaultResult fault, Limit limit) {
         if (row.service() != IntervalService.SERVED
                 || row.late() == null
                 || row.to() <= fault.at()
                 || (fault.healed() != null && row.from() >= fault.healed())
-                || row.to() - row.from() <= fault.objective().rto()) {
+                || limit.holds(row.to() - row.from())) {
             return false;
         }
-        double tolerated = (1 - fault.objective().served()) * (double) row.requests();
+        double served = fault.objective() == null ? run.scenario().settings().number("measure.served-share") : fault.objective().served();
+        double tolerated = (1 - served) * (double) row.requests();
         // Far more late requests than that are slow service, which is no outage by definition.
         boolean slow = row.late() - STANDARD_ERRORS * Math.sqrt(row.late()) > tolerated;
         double unserved = (double) (row.failed() + (slow ? 0 : row.late()));
@@ -209,6 +205,6 @@ record ChanceDoubts(FinishedRun run, ResultBuilder builder, Measures measures) {
                                 WarningKind.RANDOM_CHOICE,
                                 "another seed can evict the clients' region in place of " + each.subject(),
                                 RunDoubts.REPEAT)
-                        .about(LimitKind.DOWNTIME, LimitKind.AVAILABILITY));
+                        .about(MetricKind.DOWNTIME, MetricKind.AVAILABILITY));
     }
 }

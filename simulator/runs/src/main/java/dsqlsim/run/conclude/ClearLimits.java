@@ -4,10 +4,13 @@ import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultTrait;
 import dsqlsim.metric.Measures;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.Limit;
 import dsqlsim.run.play.Experiment;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.Scenario.Expectation;
+import dsqlsim.vocabulary.MetricKind;
+import dsqlsim.vocabulary.MetricName;
+import dsqlsim.vocabulary.MetricPeriod.PeriodType;
 import java.util.List;
 
 /**
@@ -45,29 +48,29 @@ record ClearLimits(FinishedRun run, Measures measures, List<FaultResult> faults,
                 && run.scenario().around().monitors().isEmpty();
     }
 
-    boolean expectation(Expectation limit, double value) {
-        return switch (limit.metric()) {
+    boolean expectation(Limit limit, double value) {
+        return switch (limit.metric().label()) {
             case "rpo", "lost", "unavailable", "overwritten" -> value == 0 && keepsAllCommits();
             case "duplicates" ->
                 run.scenario().workloads().stream()
                         .noneMatch(each -> each.retry().retryUnknown());
-            case "rto" -> fitsDowntime(value, limit.value());
+            case "rto" -> fitsDowntime(value, limit.bound());
             // A split vote repeats the election.
-            case "failover-gap" -> ROOM * ROOM * value + reachSeconds < limit.value();
-            case "gave-up", "unknown" -> ROOM * value + requestsWithinReach(limit) <= limit.value();
+            case "failover-gap" -> ROOM * ROOM * value + reachSeconds < limit.bound();
+            case "gave-up", "unknown" -> ROOM * value + requestsWithinReach(limit) <= limit.bound();
             case "availability" -> fitsShare(limit, requestsWithinReach(limit));
             default ->
-                (limit.metric().equals("abort-rate") || limit.metric().startsWith("latency."))
+                (limit.name() == MetricName.ABORT_RATE || limit.kind() == MetricKind.LATENCY)
                         && isSteady(limit)
-                        && ROOM * value <= limit.value()
+                        && ROOM * value <= limit.bound()
                         && fitsShare(limit, requestsWithinReach(limit));
         };
     }
 
     /** Returns true if no fault or operation acts in the period of an expectation. */
-    boolean isSteady(Expectation limit) {
+    boolean isSteady(Limit limit) {
         Scenario scenario = run.scenario();
-        return limit.phase().equals("before")
+        return limit.period().is(PeriodType.BEFORE)
                 || (faults.isEmpty()
                         && scenario.faults().isEmpty()
                         && scenario.around().operations().isEmpty());
@@ -79,15 +82,15 @@ record ClearLimits(FinishedRun run, Measures measures, List<FaultResult> faults,
     }
 
     /** Returns false for a metric that is no share and no percentile. */
-    private boolean fitsShare(Expectation limit, double furtherBad) {
-        return measures.badSamples(limit.metric(), limit.arguments(), limit.phase(), limit.value())
+    private boolean fitsShare(Limit limit, double furtherBad) {
+        return measures.badSamples(limit)
                 .filter(each ->
                         ROOM * each.sample().rate() + furtherBad / each.sample().effectiveAttempts() <= each.allowed())
                 .isPresent();
     }
 
     /** Returns the requests that another seed can fail, beside twice those of this run. */
-    private double requestsWithinReach(Expectation limit) {
+    private double requestsWithinReach(Limit limit) {
         Scenario scenario = run.scenario();
         if (!isSteady(limit)) {
             return reachSeconds * ChanceReach.requestsPerSecond(scenario);

@@ -11,7 +11,7 @@ import dsqlsim.txn.Deadline;
 import dsqlsim.txn.Deadline.DeadlineKind;
 import dsqlsim.vocabulary.ConnectionLimit;
 import dsqlsim.vocabulary.Doubt;
-import dsqlsim.vocabulary.LimitKind;
+import dsqlsim.vocabulary.MetricKind;
 import dsqlsim.vocabulary.RdsDeployment;
 import dsqlsim.vocabulary.Warning;
 import dsqlsim.vocabulary.WarningKind;
@@ -94,7 +94,7 @@ record ConnectionWarnings(FinishedRun run) {
                 double closed =
                         (double) run.clients().connections(each.name()) * (double) run.endNanos() / (double) limitNanos;
                 doubts.add(Doubt.of(WarningKind.OMITTED_BEHAVIOUR, reason, "set a shorter connections.max-age")
-                        .about(LimitKind.AVAILABILITY)
+                        .about(MetricKind.AVAILABILITY)
                         .within(each.retry().equals(RetrySpec.DEFAULT) ? 0 : closed));
             }
         }
@@ -133,8 +133,8 @@ record ConnectionWarnings(FinishedRun run) {
                                         Math.min(each.timeoutNanos(), each.deadlineNanos()))
                                 / 1e9
                         > RESUME_SECONDS);
-        Doubt slow = doubt.about(LimitKind.DOWNTIME, LimitKind.LATENCY).within(RESUME_SECONDS);
-        return patient ? List.of(slow) : List.of(slow, doubt.about(LimitKind.AVAILABILITY));
+        Doubt slow = doubt.about(MetricKind.DOWNTIME, MetricKind.LATENCY).within(RESUME_SECONDS);
+        return patient ? List.of(slow) : List.of(slow, doubt.about(MetricKind.AVAILABILITY));
     }
 
     private String stated(String parameter) {

@@ -4,6 +4,7 @@ import dsqlsim.application.ApplicationTier;
 import dsqlsim.diagnosis.FaultCategory;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.Limit;
 import dsqlsim.report.OpenQuestions;
 import dsqlsim.report.OpenQuestions.PendingChange;
 import dsqlsim.run.drive.ServiceThreats;
@@ -106,10 +107,8 @@ record FaultDeadlines(FinishedRun run, List<Deadline> pending) {
 
     private PendingChange change(Deadline deadline, FaultResult fault) {
         double due = deadline.dueNanos() / 1e9;
-        double rto = fault.objective() == null || fault.objective().rto() == null
-                ? 0
-                : fault.objective().rto();
-        return new PendingChange(
+        double rto = run.scenario().downtimeLimits(fault).stream().mapToDouble(Limit::bound).reduce(0, Math::max);
+return new PendingChange(
                 deadline.kind().id(),
                 deadline.clause(),
                 deadline.setting(),

@@ -6,10 +6,12 @@ import dsqlsim.fault.ResponseRule;
 import dsqlsim.measure.ResultBuilder;
 import dsqlsim.measure.plan.MeasurePlan.ObjectiveTarget;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.Verdict;
+import dsqlsim.report.VerdictRules;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.vocabulary.Doubt;
 import dsqlsim.vocabulary.EventTypes;
-import dsqlsim.vocabulary.LimitKind;
+import dsqlsim.vocabulary.MetricKind;
 import dsqlsim.vocabulary.WarningKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,13 +54,13 @@ record FaultDoubts(FinishedRun run, ResultBuilder builder, List<ObjectiveTarget>
         }
         String reason = "the fault '" + fault.id() + "' comes before the first connection, so it breaks none";
         return Optional.of(Doubt.of(WarningKind.FAULT_AT_START, reason, "start it later")
-                .about(LimitKind.DOWNTIME, LimitKind.DATA_LOSS, LimitKind.AVAILABILITY, LimitKind.LATENCY)
-                .aboutFault(fault.id()));
+                .aboutHarmOf(fault.id()));
     }
 
     /** Returns a doubt if a fault passes with an outage that began only with the response to it, and that a failover alone must not cause. */
     private Optional<Doubt> outageOfResponse(FaultResult fault) {
-        if (!DoubtedLimits.isWithinRto(fault) || ResponseRule.ACTIONS.contains(fault.kind())) {
+        boolean within = fault.objective() != null && VerdictRules.limit(fault.objective().rto(), fault.findings().evidence().rto()) == Verdict.MET;
+        if (!within || ResponseRule.ACTIONS.contains(fault.kind())) {
             return Optional.empty();
         }
         boolean local = run.plan().faults().stream()
@@ -87,7 +89,7 @@ record FaultDoubts(FinishedRun run, ResultBuilder builder, List<ObjectiveTarget>
                                 "the outage of '" + fault.id() + "' began only after the action '" + each.subject()
                                         + "', which counts as a response to it",
                                 "test that action without the fault")
-                        .about(LimitKind.DOWNTIME)
+                        .about(MetricKind.DOWNTIME)
                         .aboutFault(fault.id()));
     }
 }

@@ -14,7 +14,7 @@ import dsqlsim.text.Figures;
 import dsqlsim.text.UserText;
 import dsqlsim.vocabulary.Doubt;
 import dsqlsim.vocabulary.EventTypes;
-import dsqlsim.vocabulary.LimitKind;
+import dsqlsim.vocabulary.MetricKind;
 import dsqlsim.vocabulary.WarningKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,20 +54,13 @@ record ImportDoubts(FinishedRun run) {
                 opening + " the open finding " + UserText.printable(finding.finding()),
                 "check it, and then delete its entry from imported.open");
         if (finding.affects().concernsSql()) {
-            return doubt.about(LimitKind.ABORTS, LimitKind.AVAILABILITY, LimitKind.LATENCY);
+            return doubt.about(MetricKind.ABORTS, MetricKind.AVAILABILITY, MetricKind.LATENCY);
         }
         boolean movesOnlyTraffic = finding.affects() == AffectedRuns.TRAFFIC_SWITCH
                 || finding.affects() == AffectedRuns.PARTIAL_OUTAGE
                 || finding.affects() == AffectedRuns.DATABASE_OUTAGE
                 || finding.affects() == AffectedRuns.PASSED_CHECK;
-        return movesOnlyTraffic
-                ? doubt.about(
-                        LimitKind.DOWNTIME,
-                        LimitKind.AVAILABILITY,
-                        LimitKind.LATENCY,
-                        LimitKind.ABORTS,
-                        LimitKind.OTHER)
-                : doubt;
+        return movesOnlyTraffic ? doubt.sparing(MetricKind.DATA_LOSS) : doubt;
     }
 
     private boolean dependsOn(AffectedRuns part) {

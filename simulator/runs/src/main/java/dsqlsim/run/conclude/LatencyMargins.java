@@ -4,10 +4,12 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
 import dsqlsim.metric.Measures;
+import dsqlsim.report.Limit;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.vocabulary.Doubt;
+import dsqlsim.vocabulary.MetricKind;
+import dsqlsim.vocabulary.MetricName;
 import dsqlsim.vocabulary.WarningKind;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import java.util.ArrayList;
@@ -26,7 +28,6 @@ final class LatencyMargins {
     private static final double RARE_STALL_SECONDS = 1;
 
     private static final String ROW_SIZE = "limits.row-size";
-    private static final String OF_WRITES = "latency[.](transaction|commit)[.].*";
 
     private LatencyMargins() {}
 
@@ -38,28 +39,25 @@ final class LatencyMargins {
         boolean calibrated = isCalibrated(run.stated().settings().remembering());
         double bytesSeconds = secondsOfLargeRows(run.stated());
         List<Doubt> doubts = new ArrayList<>();
-        for (Expectation each : run.scenario().expectations()) {
-            String metric = each.metric();
-            Double value =
-                    metric.startsWith("latency.") ? measures.value(metric, each.arguments(), each.phase()) : null;
-            if (value == null || !each.comparator().holds(value, each.value())) {
+        for (Limit each : run.scenario().expectations()) {
+            Double value = each.kind() == MetricKind.LATENCY ? measures.value(each.metric()) : null;
+            if (value == null || !each.holds(value)) {
                 continue;
             }
-            double error =
-                    metric.startsWith("latency.transaction") ? TRANSACTION_ERROR_SECONDS : OPERATION_ERROR_SECONDS;
-            boolean upper = !each.comparator().holds(Double.MAX_VALUE, each.value());
-            if (upper && each.value() < RARE_STALL_SECONDS && (metric.endsWith(".max") || metric.endsWith(".p99.9"))) {
-                doubts.add(doubt(each, "it has rare stalls, which are not modelled", "limit the p99 instead")
+            boolean whole = each.name() == MetricName.LATENCY_TRANSACTION;
+            double error = whole ? TRANSACTION_ERROR_SECONDS : OPERATION_ERROR_SECONDS;
+            if (each.isUpperBound() && each.bound() < RARE_STALL_SECONDS && each.metric().statistic().isExtreme()) {
+doubts.add(doubt(each, "it has rare stalls, which are not modelled", "limit the p99 instead")
                         .within(RARE_STALL_SECONDS - value));
             }
-            if (metric.matches(OF_WRITES) && !each.comparator().holds(value + bytesSeconds, each.value())) {
+            if ((whole || each.name() == MetricName.LATENCY_COMMIT) && !each.holds(value + bytesSeconds)) {
                 doubts.add(doubt(
                                 each,
                                 "large rows (" + ROW_SIZE + ") take time, which is not modelled",
                                 "measure the latency with 'dsqlsim drill'")
                         .within(bytesSeconds));
             }
-            if (!calibrated && !each.comparator().holds(value + Math.min(value, error), each.value())) {
+            if (!calibrated && !each.holds(value + Math.min(value, error))) {
                 doubts.add(doubt(
                                 each,
                                 "users have reported higher latencies than the model's",
@@ -93,7 +91,7 @@ final class LatencyMargins {
         return Math.max(0, furtherRows) * rowNanos / 1e9;
     }
 
-    private static Doubt doubt(Expectation limit, String reason, String step) {
+    private static Doubt doubt(Limit limit, String reason, String step) {
         return Doubt.of(WarningKind.LATENCY_ERROR, "real DSQL may miss '" + limit.text() + "': " + reason, step)
                 .aboutExpectation(limit.text());
     }

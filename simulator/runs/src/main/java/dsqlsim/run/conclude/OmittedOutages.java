@@ -16,7 +16,7 @@ import dsqlsim.scenario.UnstatedTime;
 import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.Doubt;
 import dsqlsim.vocabulary.EventTypes;
-import dsqlsim.vocabulary.LimitKind;
+import dsqlsim.vocabulary.MetricKind;
 import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.vocabulary.WarningKind;
 import dsqlsim.workload.WorkloadSpec;
@@ -90,8 +90,8 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
                         "choose a value for " + SNAPSHOT_AGE + ", which AWS does not publish")
                 .aboutFault(fault.id());
         return List.of(
-                doubt.about(LimitKind.DOWNTIME).within(further),
-                doubt.about(LimitKind.AVAILABILITY)
+                doubt.about(MetricKind.DOWNTIME).within(further),
+                doubt.about(MetricKind.AVAILABILITY)
                         .within(perSecond(run.stated().workloads()) * further));
     }
 
@@ -107,12 +107,12 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
                         + Figures.duration(seconds) + ", which this run omits",
                 "set an engine.lock-timeout below that timeout, or raise engine.max-connections");
         List<Doubt> doubts = new ArrayList<>();
-        doubts.add(doubt.about(LimitKind.AVAILABILITY)
+        doubts.add(doubt.about(MetricKind.AVAILABILITY)
                 .within(perSecond(run.stated().workloads()) * seconds));
         for (FaultResult each : faults) {
             double further = seconds - each.downtime().seconds();
             if (further > 0) {
-                doubts.add(doubt.aboutFault(each.id()).about(LimitKind.DOWNTIME).within(further));
+                doubts.add(doubt.aboutFault(each.id()).about(MetricKind.DOWNTIME).within(further));
             }
         }
         return doubts;
@@ -187,10 +187,10 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
         Doubt own = Doubt.of(WarningKind.OMITTED_BEHAVIOUR, reason, time.step()).aboutFault(fault.id());
         // Stalled commits wait, whereas the requests to a lost node fail.
         Doubt ofTimes = time == UnstatedTime.STANDBY_STALL
-                ? own.about(LimitKind.DOWNTIME, LimitKind.LATENCY)
-                : own.about(LimitKind.DOWNTIME);
+                ? own.about(MetricKind.DOWNTIME, MetricKind.LATENCY)
+                : own.about(MetricKind.DOWNTIME);
         return List.of(
                 ofTimes.within(further),
-                own.about(LimitKind.AVAILABILITY).within(share * perSecond(workloads) * further));
+                own.about(MetricKind.AVAILABILITY).within(share * perSecond(workloads) * further));
     }
 }

@@ -9,13 +9,16 @@ import dsqlsim.fault.Fault;
 import dsqlsim.ledger.Settings.Setting;
 import dsqlsim.measure.ResultBuilder;
 import dsqlsim.measure.plan.MeasurePlan.ObjectiveTarget;
-import dsqlsim.metric.ExpectationEvaluator;
-import dsqlsim.metric.ExpectationEvaluator.Expected;
+import dsqlsim.metric.LimitMeter;
 import dsqlsim.metric.Measures;
 import dsqlsim.metric.Scalars;
 import dsqlsim.report.CostEstimate;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.Limit;
+import dsqlsim.report.LimitEvidence;
+import dsqlsim.report.LimitResult;
+import dsqlsim.report.MeasuredRange;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.AssumptionUse;
 import dsqlsim.report.RunResult.RegionResult;
@@ -31,7 +34,6 @@ import dsqlsim.report.WorkloadResult;
 import dsqlsim.run.drive.MeasuredOperations;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.scenario.ScenarioInputs;
 import dsqlsim.scenario.UnusedSettings;
 import dsqlsim.txn.Deadline;
@@ -46,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The result of an experiment that is over. */
 public final class ResultOfRun {
@@ -81,10 +84,8 @@ public final class ResultOfRun {
     }
 
     private Trial trial(RunRole role) {
-        List<Expected> expected =
-                scenario.expectations().stream().map(ResultOfRun::expected).toList();
-        List<SafetyResult> safety = ExpectationEvaluator.mark(of.safety(), expected);
-        CostEstimate cost = Bill.of(
+        List<SafetyResult> safety = LimitMeter.mark(of.safety(), scenario.expectations());
+CostEstimate cost = Bill.of(
                 of.system().footprint(),
                 builder.usage(),
                 of.system().rows(),
@@ -111,18 +112,18 @@ public final class ResultOfRun {
                 of.options().series() != null && of.options().series().confirmed();
         Predicate<Doubt> deferred = each -> confirmed && each.kind().isAboutChance();
         DoubtedLimits doubted = new DoubtedLimits(doubts, offered, deferred.negate());
-        List<FaultResult> faults =
-                VerdictRules.faults(facts.stream().map(doubted::addTo).toList(), role);
-        List<ExpectationResult> expectations = doubted.withhold(
-                scenario.expectations(),
-                new UnverifiedExpectations(of, cost)
-                        .withhold(
-                                new ExpectationEvaluator(measures).evaluate(expected), faults, role == RunRole.ALONE));
+        List<FaultResult> faults = VerdictRules.faults(facts.stream().map(each -> doubted.addTo(each, role)).toList(), role);
+        List<LimitEvidence> figures = scenario.expectations().stream().map(new LimitMeter(measures)::measure).toList();
+        RunCaveatRules rules = new RunCaveatRules(of, faults, role, cost, figures);
+        List<LimitEvidence> evidence = figures.stream().map(rules::addTo).map(doubted::addTo).toList();
+        List<ExpectationResult> expectations = evidence.stream().map(LimitEvidence::asExpectation).toList();
+        List<LimitEvidence> absent = ofAbsentFaults(faults, role).stream().map(doubted::addTo).toList();
+        List<LimitResult> limits = limits(faults, absent, evidence);
         List<RegionResult> regions = builder.regions();
         Map<String, Double> scalars = Scalars.of(measures, of.plan());
-        RunVerdict verdict = VerdictRules.run(safety, expectations, faults, workloads);
-        Trial trial = new Trial(
-                Trial.Judgements.of(verdict, expectations, faults, safety),
+        RunVerdict verdict = VerdictRules.run(safety, expectations, faults, workloads, limits);
+Trial trial = new Trial(
+                Trial.Judgements.of(verdict, expectations, faults, safety, limits),
                 of.seed(),
                 scalars,
                 of.faults().idle(),
@@ -156,21 +157,21 @@ public final class ResultOfRun {
                                                 of.stated()))
                                         .events(builder.events())
                                         .safety(safety)
-                                        .expectations(expectations)
+                                        .expectations(expectations).limits(limits)
                                         .timeline(builder.timeline()
                                                 .with(of.system().topology()))
                                         .cost(cost)
                                         .assumptions(assumptionsUsed())
                                         .warnings(warnings(faults))
-                                        .doubts(doubted.stored(faults))
+                                        .doubts(doubted.stored())
                                         .contention(builder.contention())
                                         .scaling(builder.scaling())
                                         .build()));
         trial.quotas = of.system().quotas();
+trial.evidence = evidence;
         if (confirmed) {
             ClearLimits clear = new ClearLimits(of, measures, faults, ChanceReach.seconds(of, faults, events));
-            trial.limits = new LimitReadings(of, measures, faults, expectations, workloads)
-                    .all(clear, new DoubtedLimits(doubts, offered, deferred));
+            trial.limits = new LimitReadings(of, measures, faults, workloads).all(Stream.concat(absent.stream(), evidence.stream()).toList(), clear, new DoubtedLimits(doubts, offered, deferred));
         }
         return trial;
     }
@@ -194,17 +195,25 @@ public final class ResultOfRun {
         return size == WorkloadSpec.ConnectionsSpec.POOL_MAX ? null : (Integer) size;
     }
 
-    private static Expected expected(Expectation each) {
-        return new Expected(
-                each.text(),
-                each.metric(),
-                each.arguments(),
-                actual -> each.comparator().holds(actual, each.value()),
-                each.verdict(),
-                each.comparator() == Expectation.Comparator.EQUAL,
-                each.phase(),
-                each.line(),
-                each.value());
+    /** A fault that was never injected did no harm. A doubt withholds that pass, unless other runs of the series test the fault. */
+    private List<LimitEvidence> ofAbsentFaults(List<FaultResult> faults, RunRole role) {
+        // A study and a driver choose the faults of their runs.
+        if (role != RunRole.ALONE || of.isDriven()) {
+            return List.of();
+        }
+        return scenario.limits().stream()
+                .filter(each -> LimitResult.of(each, null).isOfAbsentFault(faults))
+                .map(each -> LimitEvidence.of(each, 0.0, MeasuredRange.exactly(0)))
+                .toList();
+    }
+
+    /** Lists the objectives of the faults and the operations, those of the absent faults, and the expectations. */
+    private static List<LimitResult> limits(List<FaultResult> faults, List<LimitEvidence> absent, List<LimitEvidence> expected) {
+        Stream<LimitResult> ofFaults = faults.stream()
+                .flatMap(each -> Limit.ofObjective(each).stream())
+                .map(each -> LimitResult.of(each, each.id().verdictIn(List.of(), faults, List.of())));
+        Stream<LimitResult> others = Stream.concat(absent.stream(), expected.stream()).map(each -> LimitResult.of(each.limit(), each.verdict()));
+        return Stream.concat(ofFaults, others).toList();
     }
 
     private List<ObjectiveTarget> objectives() {
@@ -224,9 +233,7 @@ public final class ResultOfRun {
     private static ObjectiveTarget target(Scenario.Objective objective, String fault) {
         return new ObjectiveTarget(
                 objective.disruption().label(),
-                objective.rtoNanos() < 0 ? null : (Double) (objective.rtoNanos() / 1e9),
-                objective.rpoNanos() < 0 ? null : (Double) (objective.rpoNanos() / 1e9),
-                fault);
+                objective.rtoSeconds(), objective.rpoSeconds(), fault);
     }
 
     private ScenarioSource source() {
@@ -323,7 +330,7 @@ public final class ResultOfRun {
                 .map(each -> each.disruption().label())
                 .toList();
         List<String> warnings = new ArrayList<>();
-        if (!general.isEmpty() && faults.stream().allMatch(each -> each.objective() == null)) {
+        if (!general.isEmpty() && faults.stream().allMatch(each -> each.objective() == null) && scenario.limits().stream().allMatch(Limit::isExpectation)) {
             warnings.add("The general objective was not checked: the run has no fault of a type that it covers ("
                     + String.join(", ", general) + ").");
         }

@@ -63,7 +63,7 @@ public record RunLimits(long events, double seconds, List<LimitReading> readings
                 readings.stream()
                         .map(each -> new LimitReading(
                                 each.limit,
-                                each.limit.verdictIn(result.expectations(), result.faults(), result.workloads()),
+                                result.verdictOn(each.limit),
                                 each.figure,
                                 each.clear,
                                 each.steady,

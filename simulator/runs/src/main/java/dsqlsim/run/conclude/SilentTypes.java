@@ -6,7 +6,7 @@ import dsqlsim.report.FaultResult;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.scenario.OfferedLoad;
 import dsqlsim.vocabulary.Doubt;
-import dsqlsim.vocabulary.LimitKind;
+import dsqlsim.vocabulary.MetricKind;
 import dsqlsim.vocabulary.WarningKind;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
@@ -39,7 +39,7 @@ record SilentTypes(FinishedRun run, ResultBuilder builder, int runs) {
             if (!silent.isEmpty()) {
                 String reason = listed(silent) + " sent no request during the fault '" + fault.id() + "'";
                 doubts.add(Doubt.of(WarningKind.SILENT_TYPE, reason, "raise the load")
-                        .about(LimitKind.DOWNTIME)
+                        .about(MetricKind.DOWNTIME)
                         .aboutFault(fault.id())
                         .within(
                                 fault.healed() == null

@@ -7,12 +7,17 @@ import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.LimitEvidence;
+import dsqlsim.report.LimitResult;
 import dsqlsim.report.Outages;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SettledState;
+import dsqlsim.report.StatedLimit;
 import dsqlsim.report.StudySummary;
+import dsqlsim.report.Verdict;
+import dsqlsim.report.VerdictRules;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.run.drive.IdleFault;
 import dsqlsim.txn.Deadline;
@@ -24,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One execution of a scenario. Its result is put together when it is asked for: of most replications nobody wants more than the
@@ -51,6 +57,7 @@ public final class Trial {
 
     QuotaUse quotas = new QuotaUse();
     RunLimits limits = RunLimits.NONE;
+    List<LimitEvidence> evidence = List.of();
     private boolean truncatedBacklog;
 
     /**
@@ -58,24 +65,28 @@ public final class Trial {
      *
      * @param faults the ids of all faults
      * @param objectives one for each fault, null where there is none
+     * @param limits all limits, including those of the faults that the run never injected
      */
     public record Judgements(
             RunVerdict verdict,
             List<ExpectationResult> expectations,
             List<String> faults,
-            List<ObjectiveResult> objectives,
-            List<SafetyResult> safety) {
+            List<ObjectiveResult> objectives, List<SafetyResult> safety, List<LimitResult> limits) {
+
         static Judgements of(
                 RunVerdict verdict,
                 List<ExpectationResult> expectations,
-                List<FaultResult> faults,
-                List<SafetyResult> safety) {
+                List<FaultResult> faults, List<SafetyResult> safety, List<LimitResult> limits) {
             return new Judgements(
                     verdict,
                     expectations,
                     faults.stream().map(FaultResult::id).toList(),
-                    faults.stream().map(FaultResult::objective).toList(),
-                    safety);
+                    faults.stream().map(FaultResult::objective).toList(), safety, limits);
+        }
+
+        /** Returns the verdict on a limit; null if the run did not judge it. */
+        public @Nullable Verdict of(StatedLimit limit) {
+            return VerdictRules.worst(limits.stream().filter(each -> each.limit().equals(limit)).map(LimitResult::verdict).toList());
         }
     }
 
@@ -91,7 +102,7 @@ public final class Trial {
             Function<String, Double> measures,
             Supplier<List<FaultResult>> settled,
             Supplier<RunResult> assembly) {
-        this.summary = StudySummary.of(seed, faults, workloads, judged.expectations, judged.safety, scalars);
+        this.summary = StudySummary.of(seed, faults, workloads, judged.expectations, judged.safety, judged.limits, scalars);
         this.measures = measures;
         this.pending = pending;
         this.judged = judged;
@@ -107,7 +118,7 @@ public final class Trial {
     /** Of a run whose faults all did something. */
     public Trial(RunResult result, Map<String, Double> scalars) {
         this(
-                Judgements.of(result.verdict(), result.expectations(), result.faults(), result.safety()),
+                Judgements.of(result.verdict(), result.expectations(), result.faults(), result.safety(), result.limits()),
                 result.run().seed(),
                 scalars,
                 List.of(),
@@ -122,7 +133,7 @@ public final class Trial {
 
     /** Returns this trial with the verdicts of another result. */
     public Trial with(Function<String, Double> values, RunResult other) {
-        Judgements verdicts = Judgements.of(other.verdict(), other.expectations(), other.faults(), other.safety());
+        Judgements verdicts = Judgements.of(other.verdict(), other.expectations(), other.faults(), other.safety(), other.limits());
         List<FaultResult> all = other.faults();
         Trial changed = new Trial(
                 verdicts, seed, scalars, idle, away, all, pending, other.workloads(), values, () -> all, () -> other);
@@ -224,6 +235,11 @@ public final class Trial {
     /** Returns what a confirmation needs of this run. It has no readings unless the run's series is confirmed. */
     public RunLimits limits() {
         return limits;
+    }
+
+    /** Returns the evidence on each expectation. An estimate or a drill adds its caveats to it. */
+    public List<LimitEvidence> evidence() {
+        return evidence;
     }
 
     /** Adds the events of other runs that this trial needed to its cost. Returns this trial. */

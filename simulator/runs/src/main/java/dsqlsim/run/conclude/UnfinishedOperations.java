@@ -5,7 +5,7 @@ import dsqlsim.report.OpenQuestions;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.txn.Deadline.DeadlineKind;
 import dsqlsim.vocabulary.Doubt;
-import dsqlsim.vocabulary.LimitKind;
+import dsqlsim.vocabulary.MetricKind;
 import dsqlsim.vocabulary.WarningKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,20 +71,19 @@ record UnfinishedOperations(FinishedRun run, List<FaultResult> faults, boolean a
 
     /** A study judges its objectives in a longer run, but its expectations in this one. */
     private void addLoss(List<Doubt> doubts, String reason) {
-        Doubt doubt = Doubt.of(WarningKind.UNFINISHED_OPERATION, reason, LONGER).about(LimitKind.DATA_LOSS);
+        Doubt doubt = Doubt.of(WarningKind.UNFINISHED_OPERATION, reason, LONGER).about(MetricKind.DATA_LOSS);
         if (alone) {
             doubts.add(doubt);
             return;
         }
         run.scenario().expectations().stream()
-                .filter(each -> LimitKind.ofMetric(each.metric()) == LimitKind.DATA_LOSS
-                        && !each.comparator().holds(Double.POSITIVE_INFINITY, each.value()))
-                .forEach(each -> doubts.add(doubt.aboutExpectation(each.text())));
+                .filter(each -> each.kind() == MetricKind.DATA_LOSS && each.isUpperBound())
+.forEach(each -> doubts.add(doubt.aboutExpectation(each.text())));
     }
 
     private static Doubt harm(String reason) {
         return Doubt.of(WarningKind.UNFINISHED_OPERATION, reason, LONGER)
-                .about(LimitKind.DOWNTIME, LimitKind.DATA_LOSS, LimitKind.AVAILABILITY);
+                .about(MetricKind.DOWNTIME, MetricKind.DATA_LOSS, MetricKind.AVAILABILITY);
     }
 
     private static OpenQuestions questions(FaultResult fault) {

@@ -5,6 +5,9 @@ import dsqlsim.fault.DiskFault;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultSchedule;
 import dsqlsim.fault.RandomFaults;
+import dsqlsim.report.Caveat;
+import dsqlsim.report.Caveat.CaveatEffect;
+import dsqlsim.report.ExpectationDoubt;
 import dsqlsim.report.FaultDetail.OperationOutcome;
 import dsqlsim.report.FaultResult;
 import dsqlsim.run.drive.IdleFault;
@@ -12,6 +15,7 @@ import dsqlsim.run.play.FinishedRun;
 import dsqlsim.run.play.SeedSeries;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.vocabulary.Doubt;
+import dsqlsim.vocabulary.MetricPeriod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,12 +50,11 @@ final class UntestedFaults {
                 && results.stream().allMatch(each -> ids.contains(each.id()));
     }
 
-    /** Returns a clause if an expectation on a phase verifies nothing. A fault has the phases {@code ID}, {@code recovery ID} and {@code settled ID}. */
-    Optional<String> whyUnverified(String phase) {
-        if (ids.contains(phase.substring(phase.indexOf(' ') + 1))) {
-            return Optional.of("its fault was not tested");
-        }
-        return noneTested ? Optional.of("no fault was tested") : Optional.empty();
+    /** Returns a caveat if an expectation on a period verifies nothing. */
+    Optional<Caveat> on(MetricPeriod period) {
+        boolean own = ids.contains(period.fault());
+        String reason = own ? "its fault was not tested" : "no fault was tested";
+        return own || noneTested ? Optional.of(new Caveat(CaveatEffect.NO_PASS, reason, ExpectationDoubt.UNTESTED_FAULT)) : Optional.empty();
     }
 
     /** Returns a doubt for each fault that a run which has reached its end never injected. It concerns the whole run. */

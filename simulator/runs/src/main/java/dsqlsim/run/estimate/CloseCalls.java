@@ -1,12 +1,15 @@
 package dsqlsim.run.estimate;
 
 import dsqlsim.metric.Measures;
+import dsqlsim.report.Caveat;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultEvidence.EvidenceGap;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
+import dsqlsim.report.Limit;
+import dsqlsim.report.LimitEvidence;
 import dsqlsim.report.MeasuredRange;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunRole;
@@ -16,27 +19,30 @@ import dsqlsim.run.conclude.Trial;
 import dsqlsim.run.scale.LatencyMargin;
 import dsqlsim.run.scale.ScaleModel;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.vocabulary.ConnectionLimit;
-import java.util.ArrayList;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricKind;
+import dsqlsim.vocabulary.MetricName;
+import dsqlsim.vocabulary.MetricPeriod;
+import dsqlsim.vocabulary.MetricPeriod.PeriodType;
+import dsqlsim.vocabulary.TimeStatistic;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Withholds each verdict of an estimate that the exact run could reverse. */
+/** Adds a caveat to each verdict of an estimate that the exact run could reverse. */
 public final class CloseCalls {
 
     private static final String SKIPPED = "service changed between two samples";
 
-    /** The metrics that grow with a backlog of replication. */
-    private static final String OF_BACKLOG =
-            "replication-lag.*|stale-read-rate|versions-behind|rpo|lost|unavailable|overwritten";
+    /** Beside those of data loss, these metrics grow with a backlog of replication. */
+    private static final List<MetricName> OF_BACKLOG = List.of(MetricName.REPLICATION_LAG, MetricName.STALE_READ_RATE, MetricName.VERSIONS_BEHIND);
 
     private final CopyLimits limits;
     private final SampleGaps gaps;
@@ -69,15 +75,17 @@ public final class CloseCalls {
         this.ranges = new MetricRanges(limits, measures, weight, gaps);
     }
 
-    RunResult judged() {
+    /** {@code expected} is the evidence of the sample on its expectations. */
+    RunResult judged(List<LimitEvidence> expected) {
         List<FaultResult> faults =
                 VerdictRules.faults(sample.faults().stream().map(this::withGaps).toList(), RunRole.ALONE);
-        List<ExpectationResult> expectations = new ArrayList<>();
-        for (ExpectationResult each : sample.expectations()) {
-            expectations.add(judged(each, expectations.size()));
-        }
+        Caveat closeCall = Caveat.noVerdict("only the exact run can decide");
+        List<ExpectationResult> expectations = expected.stream()
+                .map(each -> canDiffer(each) ? each.with(List.of(closeCall)) : each)
+                .map(LimitEvidence::asExpectation)
+                .toList();
         return sample.judged(expectations, faults).toBuilder()
-                .verdict(VerdictRules.run(sample.safety(), expectations, faults, sample.workloads()))
+                .verdict(VerdictRules.run(sample.safety(), expectations, faults, sample.workloads(), sample.limits()))
                 .build();
     }
 
@@ -97,7 +105,9 @@ public final class CloseCalls {
         if (objective == null) {
             return fault;
         }
-        String rto = whyRtoCanDiffer(fault, objective);
+        String rto = Limit.ofObjective(fault).stream().filter(Limit::limitsDowntime).findFirst()
+                .map(half -> whyDowntimeCanDiffer(half, objective.rtoVerdict(), List.of(fault), ranges.downtime(fault)))
+                .orElse(null);
         String rpo = whyRpoCanDiffer(fault, objective);
         if (gaps.whyNoPass() != null
                 && (objective.rtoVerdict() == Verdict.MET || objective.rpoVerdict() == Verdict.MET)) {
@@ -115,19 +125,23 @@ public final class CloseCalls {
         return marked;
     }
 
-    private String whyRtoCanDiffer(FaultResult fault, ObjectiveResult objective) {
-        Verdict sampled = objective.rtoVerdict();
-        if (sampled == null || sampled == Verdict.UNKNOWN) {
+    /** {@code range} is that of the exact run's downtime, which some faults cause. */
+    private @Nullable String whyDowntimeCanDiffer(Limit limit, Verdict sampled, List<FaultResult> faults, MeasuredRange range) {
+        if (sampled == Verdict.UNKNOWN) {
             return null;
         }
         if (sampled == Verdict.MET && gaps.whyNoPass() != null) {
             return gaps.whyNoPass();
         }
-        if (!staysOpen(fault) && VerdictRules.limit(objective.rto(), ranges.downtime(fault)) == Verdict.UNKNOWN) {
+        boolean lasts = sampled == Verdict.MISSED && faults.stream().anyMatch(this::staysOpen);
+        if (!lasts && VerdictRules.compare(limit, range) == Verdict.UNKNOWN) {
             return CopyDoubt.NEAR_LIMIT.clause();
         }
-        String doubt = doubt(fault, sampled, objective.rto());
-        return doubt == null && !holds(sampled, other -> rtoVerdict(other, fault)) ? CopyDoubt.QUOTAS.clause() : doubt;
+        return faults.stream()
+                .map(each -> doubt(each, sampled, limit.bound()))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseGet(() -> holds(sampled, limit) ? null : CopyDoubt.QUOTAS.clause());
     }
 
     private String whyRpoCanDiffer(FaultResult fault, ObjectiveResult objective) {
@@ -149,36 +163,24 @@ public final class CloseCalls {
                 && LongestOutage.of(sample, fault).isPersistent(fault);
     }
 
-    /** Returns true if the exact run can end the open outages of a sample, and then meet an expectation on the downtime. */
-    private boolean mayRecoverInTime(Expectation stated, ExpectationResult found) {
-        List<FaultResult> open = sample.faults().stream()
-                .filter(each -> stated.phase().equals(Expectation.WHOLE)
-                        || stated.phase().equals(each.id()))
-                .filter(each -> Double.isInfinite(LongestOutage.downtimeSeconds(each)))
-                .toList();
-        // The downtime of a fault bounds only the expectations that cover all its clients.
-        double least = open.stream()
-                .filter(each ->
-                        stated.metric().equals("rto") && stated.arguments().isEmpty())
-                .mapToDouble(each -> ranges.downtime(each).least())
-                .reduce(0, Math::max);
-        return (open.stream().noneMatch(this::staysOpen) && isClose(MeasuredRange.atLeast(least), stated, found))
-                || open.stream().anyMatch(each -> doubt(each, Verdict.MISSED, stated.value()) != null);
+    /** Returns the downtime that an expectation can have in the exact run. Only one on all clients has the ranges of its faults. */
+    private MeasuredRange downtime(LimitEvidence evidence, List<FaultResult> faults) {
+        MetricKey metric = evidence.limit().metric();
+        boolean ofFaults = metric.name() == MetricName.RTO && metric.arguments().isEmpty()
+                && faults.stream().allMatch(each -> each.findings().observed() == null && each.findings().rtoFrom() == null);
+        if (ofFaults) {
+            return faults.stream().map(ranges::downtime).reduce(MeasuredRange.exactly(0), MeasuredRange::max);
+        }
+        return evidence.value() == null ? MeasuredRange.atLeast(0) : ranges.range(metric, measures.range(metric));
     }
 
-    private boolean holds(Verdict verdict, Function<Trial.Judgements, Verdict> read) {
+    private boolean holds(Verdict verdict, Limit limit) {
         return tests.computeIfAbsent(
                         verdict, key -> (key == Verdict.MET ? limits.tighter() : limits.looser()).map(rerun))
-                .map(other -> read.apply(other) == verdict)
+                .map(other -> other.of(limit.id()) == verdict)
                 .orElse(true);
     }
 
-    private static Verdict rtoVerdict(Trial.Judgements of, FaultResult fault) {
-        int index = of.faults().indexOf(fault.id());
-        return index < 0 || of.objectives().get(index) == null
-                ? Verdict.UNKNOWN
-                : of.objectives().get(index).rtoVerdict();
-    }
 
     /** Returns the reason why a downtime can be quite different in the exact run; null without one. */
     private @Nullable String doubt(FaultResult fault, Verdict verdict, double limit) {
@@ -224,50 +226,46 @@ public final class CloseCalls {
 
     private boolean disturbs(FaultResult fault) {
         double margin = LatencyMargin.strictestNanos(scenario) / 1e9;
-        return !fault.rto().isEmpty()
-                && (ranges.value("gave-up", List.of(), fault.id()) > 0
-                        || ranges.value("latency.transaction.max", List.of(), fault.id()) > margin / 2);
+        MetricPeriod period = MetricPeriod.during(fault.id());
+return !fault.rto().isEmpty()
+                && (ranges.value(MetricKey.of(MetricName.GAVE_UP).in(period)) > 0
+                        || ranges.value(MetricKey.of(MetricName.LATENCY_TRANSACTION, TimeStatistic.MAX).in(period)) > margin / 2);
     }
 
-    private ExpectationResult judged(ExpectationResult found, int index) {
-        Expectation stated = scenario.expectations().get(index);
-        String gap = found.verdict() == Verdict.MET ? gaps.whyNoPass() : gaps.whyNoMiss();
-        if (gap != null && found.verdict() != Verdict.UNKNOWN) {
-            reasons.add(gap);
-            return VerdictRules.closeCall(found);
+    /** Returns true if the exact run can give an expectation another verdict. */
+    private boolean canDiffer(LimitEvidence evidence) {
+        Limit limit = evidence.limit();
+        Verdict sampled = evidence.verdict();
+        if (sampled == Verdict.UNKNOWN) {
+            return false;
         }
-        MeasuredRange sampled = found.verdict() == Verdict.UNKNOWN
-                ? null
-                : measures.range(stated.metric(), stated.arguments(), stated.phase());
-        Double value = sampled == null ? null : measures.value(stated.metric(), stated.arguments(), stated.phase());
-        if (sampled == null || (value != null && value.isInfinite())) {
-            boolean mayHaveRecovered = sampled != null
-                    && stated.metric().endsWith("rto")
-                    && (gaps.skippedChange() || mayRecoverInTime(stated, found));
-            return mayHaveRecovered ? VerdictRules.closeCall(found) : found;
+        if (limit.kind() == MetricKind.DOWNTIME) {
+            List<FaultResult> faults = sample.faults().stream().filter(each -> limit.period().covers(each.id())).toList();
+            return noted(whyDowntimeCanDiffer(limit, sampled, faults, downtime(evidence, faults))) || (limit.name() != MetricName.RTO && noted(whyUnstable(limit)));
         }
-        String unstable = whyUnstable(stated);
-        if (unstable != null) {
-            reasons.add(unstable);
-            return VerdictRules.closeCall(found);
+        if (noted(sampled == Verdict.MET ? gaps.whyNoPass() : gaps.whyNoMiss())) {
+            return true;
         }
-        MeasuredRange range = ranges.range(stated, sampled);
-        if (gaps.skippedBacklog() && stated.metric().matches(OF_BACKLOG)) {
-            range = new MeasuredRange(range.least(), Double.POSITIVE_INFINITY);
-            if (isClose(range, stated, found)) {
-                reasons.add(SampleGaps.SKIPPED_BACKLOG);
-            }
+        if (limit.name() == MetricName.SAFETY || evidence.range() == null) {
+            return false; // The verdict of a check has no margin, and neither has a figure without an end.
         }
-        boolean doubtful = stated.metric().endsWith("rto")
-                && sample.faults().stream().anyMatch(each -> doubt(each, found.verdict(), stated.value()) != null);
-        return isClose(range, stated, found)
-                        || doubtful
-                        || gaps.skippedChange()
-                        || !holds(
-                                found.verdict(),
-                                other -> other.expectations().get(index).verdict())
-                ? VerdictRules.closeCall(found)
-                : found;
+        if (noted(whyUnstable(limit))) {
+            return true;
+        }
+        MeasuredRange range = ranges.range(limit.metric(), evidence.range());
+        boolean backlog = gaps.skippedBacklog() && (limit.kind() == MetricKind.DATA_LOSS || OF_BACKLOG.contains(limit.name()));
+        if (backlog && VerdictRules.compare(limit, MeasuredRange.atLeast(range.least())) != sampled) {
+            return noted(SampleGaps.SKIPPED_BACKLOG);
+        }
+        return VerdictRules.compare(limit, range) != sampled || gaps.skippedChange() || !holds(sampled, limit);
+    }
+
+    /** Adds a reason to those of the estimate. Returns false for null. */
+    private boolean noted(@Nullable String reason) {
+        if (reason != null) {
+            reasons.add(reason);
+        }
+        return reason != null;
     }
 
     /**
@@ -276,10 +274,9 @@ public final class CloseCalls {
      * <p>An estimate and the exact run open connections at different times. That decides which ones are refused, and when a cached DNS
      * answer expires. In an almost full pool, a small difference in capacity decides how many requests fail.
      */
-    private @Nullable String whyUnstable(Expectation stated) {
+    private @Nullable String whyUnstable(Limit stated) {
         if (weight == 1
-                || stated.phase().equals("before")
-                || stated.metric().matches("rto|violations|rpo|lost|unavailable|overwritten")) {
+                || stated.period().is(PeriodType.BEFORE) || stated.kind() == MetricKind.SAFETY || stated.kind() == MetricKind.DATA_LOSS) {
             return null;
         }
         if (sample.faults().stream()
@@ -287,7 +284,7 @@ public final class CloseCalls {
             return CopyDoubt.NEW_CONNECTIONS.clause();
         }
         if (!limits.isReal()
-                && stated.metric().startsWith("latency.")
+                && stated.kind() == MetricKind.LATENCY
                 && ScaleModel.untrustedFault(scenario).isPresent()) {
             return "slow requests can fail at the real load, and then have no latency";
         }
@@ -296,10 +293,4 @@ public final class CloseCalls {
                 : null;
     }
 
-    private static boolean isClose(MeasuredRange range, Expectation stated, ExpectationResult found) {
-        double nearest = Math.max(range.least(), Math.min(range.most(), stated.value()));
-        boolean met = found.verdict() == Verdict.MET;
-        return Stream.of(range.least(), nearest, range.most())
-                .anyMatch(each -> stated.comparator().holds(each, stated.value()) != met);
-    }
 }

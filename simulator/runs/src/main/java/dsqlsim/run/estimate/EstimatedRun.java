@@ -5,6 +5,7 @@ import dsqlsim.report.RunEstimate;
 import dsqlsim.report.RunEstimate.ShortenedPeriod;
 import dsqlsim.report.RunResult;
 import dsqlsim.run.conclude.Reproduction;
+import dsqlsim.run.conclude.Trial;
 import dsqlsim.run.scale.RunFidelity;
 import dsqlsim.run.scale.ScaleModel;
 import dsqlsim.scenario.Scenario;
@@ -25,11 +26,12 @@ final class EstimatedRun {
     }
 
     /** Marks a result as an estimate. Unless its run was exact, each close call becomes unknown. */
-    public RunResult mark(RunResult sample, CloseCalls calls, List<ShortenedPeriod> periods, boolean checks) {
+    public RunResult mark(Trial trial, CloseCalls calls, List<ShortenedPeriod> periods, boolean checks) {
+RunResult sample = trial.result();
         boolean sparse = model.heartbeatNanos() > 0;
 
         boolean approximate = model.scalesLoad() || sparse || !periods.isEmpty() || calls.lacksControlRun();
-        RunResult judged = approximate ? calls.judged() : sample;
+        RunResult judged = approximate ? calls.judged(trial.evidence()) : sample;
         RunEstimate estimate = new RunEstimate(
                 model.factor(RunFidelity.SCALED),
                 periods,

@@ -141,7 +141,7 @@ public final class Estimator {
             share /= 1
                     + Math.min(
                             2,
-                            scenario.faults().size() + scenario.expectations().size());
+                            scenario.faults().size() + (int) scenario.expectations().stream().filter(each -> !each.limitsDowntime()).count());
         }
         double factor = load / Math.max(LEAST * share, PLANNED * share - timers);
         double most = smallest.factor(RunFidelity.SCALED);
@@ -259,7 +259,7 @@ public final class Estimator {
         EstimatedRun estimate = new EstimatedRun(finished.stated(), model);
         ResultOfRun result = new ResultOfRun(finished);
         Trial trial = result.trial();
-        RunResult sample = trial.result();
+        trial.result(); // The result can take a control run.
         spent += (double) (run.controlEvents() + (exact ? run.simulation.fired() : 0));
         SampleWeights weights = finished.recorder().weighAll();
         CloseCalls calls = new CloseCalls(
@@ -276,7 +276,7 @@ public final class Estimator {
                     spent += (double) test.controlEvents();
                     return judged;
                 });
-        RunResult marked = estimate.mark(sample, calls, weights.periods(), options.checks());
+        RunResult marked = estimate.mark(trial, calls, weights.periods(), options.checks());
         List<Warning> warnings = new ArrayList<>();
         if (!exact && PLANNED * spent > budget) {
             warnings.add(new Warning(

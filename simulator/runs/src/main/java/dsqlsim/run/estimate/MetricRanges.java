@@ -1,7 +1,6 @@
 package dsqlsim.run.estimate;
 
 import dsqlsim.metric.Measures;
-import dsqlsim.metric.Metric;
 import dsqlsim.metric.Metric.Unit;
 import dsqlsim.metric.MetricCatalog;
 import dsqlsim.report.FaultResult;
@@ -13,7 +12,11 @@ import dsqlsim.run.conclude.MeasuredOutage;
 import dsqlsim.run.scale.LoadEstimate;
 import dsqlsim.run.scale.ScaleModel;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.Scenario.Expectation;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricKind;
+import dsqlsim.vocabulary.MetricName;
+import dsqlsim.vocabulary.MetricPeriod;
+import dsqlsim.vocabulary.MetricPeriod.PeriodType;
 import java.util.List;
 import java.util.Objects;
 
@@ -52,7 +55,7 @@ final class MetricRanges {
     }
 
     /** Returns the values that a metric can have in the exact run. */
-    MeasuredRange range(Expectation of, MeasuredRange sampled) {
+    MeasuredRange range(MetricKey of, MeasuredRange sampled) {
         return new MeasuredRange(
                 range(of, sampled.least()).least(),
                 Double.isInfinite(sampled.most())
@@ -60,39 +63,49 @@ final class MetricRanges {
                         : range(of, sampled.most()).most());
     }
 
-    private MeasuredRange range(Expectation of, double value) {
-        return switch (of.metric()) {
-            case "rto" ->
-                rto(
-                        sample.faults(),
-                        value,
-                        sample.faults().stream()
-                                .filter(each -> each.downtime().seconds() == value)
-                                .mapToDouble(this::statedSeconds)
-                                .min()
-                                .orElse(0));
-            case "endpoint-rto", "failover-gap", "leader-gap", "time-to", "catch-up", "overload-time" ->
-                downtime(value, 0);
-            case "violations" -> MeasuredRange.exactly(value);
-            case "events", "election-terms", "shards", "partitions" -> around(value, ERROR, 0);
-            case "rpo" -> rpo(value);
-            case "lost", "unavailable", "overwritten" ->
-                secondsAtRisk() > 0 ? commits(value, of) : around(value, ERROR, 0);
-            case "cost" -> around(value, STEADY_ERROR, 0);
-            case "throughput" -> throughput(of, value);
-            case "abort-rate" -> {
-                List<Double> ends =
-                        measures.abortRateInterval(of.arguments(), of.phase()).orElse(List.of(0.0, 1.0));
+    private MeasuredRange range(MetricKey of, double value) {
+        return switch (of.kind()) {
+            case DOWNTIME -> of.name() == MetricName.ENDPOINT_RTO ? downtime(value, 0) : rto(value);
+            case RECOVERY_STEP -> downtime(value, 0);
+            case SAFETY -> MeasuredRange.exactly(value);
+            case EVENTS, CLUSTER_SIZE -> around(value, ERROR, 0);
+            case DATA_LOSS -> {
+                if (unit(of) == Unit.DURATION) {
+                    yield rpo(value);
+                }
+                yield secondsAtRisk() > 0 ? commits(value, of) : around(value, ERROR, 0);
+            }
+            case COST -> around(value, STEADY_ERROR, 0);
+            case THROUGHPUT, AVAILABILITY, ABORTS -> ofRequests(of, value);
+            case UNCERTAIN_COMMITS, LATENCY, INTERNAL_WAIT, ANOMALIES -> rangeByUnit(of, value);
+        };
+    }
+
+    
+    private MeasuredRange rto(double seconds) {
+        return rto(sample.faults(), seconds, sample.faults().stream().filter(each -> each.downtime().seconds() == seconds).mapToDouble(this::statedSeconds).min().orElse(0));
+    }
+
+    private static Unit unit(MetricKey of) {
+        return MetricCatalog.of(of).unit();
+    }
+
+    private MeasuredRange ofRequests(MetricKey of, double value) {
+        return switch (of.name()) {
+            case THROUGHPUT -> throughput(of, value);
+            case ABORT_RATE -> {
+List<Double> ends =
+                        measures.abortRateInterval(of).orElse(List.of(0.0, 1.0));
                 // A few aborts in the sample do not show that the exact run has any.
-                boolean few = count(value * offered(of, of.phase())).least() == 0;
+                boolean few = count(value * measures.offered(of)).least() == 0;
                 yield new MeasuredRange(
                         few ? 0 : ends.get(0) / ERROR, Math.min(1, ends.get(1) * STEADY_ERROR + ABORT_ERROR));
             }
-            case "availability", "availability-time" -> {
+            case AVAILABILITY, AVAILABILITY_TIME -> {
                 MeasuredRange failed = share(1 - value, of);
                 yield new MeasuredRange(Math.max(0, 1 - failed.most()), 1 - failed.least());
             }
-            case "retry-amplification" -> {
+            case RETRY_AMPLIFICATION -> {
                 MeasuredRange retries = share(Math.max(0, value - 1), of);
                 yield new MeasuredRange(Math.min(1, value) + retries.least(), 1 + retries.most() + ABORT_ERROR);
             }
@@ -101,22 +114,19 @@ final class MetricRanges {
     }
 
     /** The samples can hold few transactions of a rare workload, or none. */
-    private MeasuredRange throughput(Expectation of, double value) {
-        double noise = DEVIATIONS * Math.sqrt(weight / offered(of, of.phase()));
-        double slack = value * (ERROR - 1) * (1 - value("availability", of));
+    private MeasuredRange throughput(MetricKey of, double value) {
+        double noise = DEVIATIONS * Math.sqrt(weight / measures.offered(of));
+        double slack = value * (ERROR - 1) * (1 - value(of.named(MetricName.AVAILABILITY, null)));
         return Double.isInfinite(noise)
                 ? new MeasuredRange(0, Double.POSITIVE_INFINITY)
                 : around(value, Math.max(STEADY_ERROR, 1 + noise + noise * noise), slack);
     }
 
-    private MeasuredRange rangeByUnit(Expectation of, double value) {
-        String metric = of.metric();
-        Unit unit = MetricCatalog.find(metric).orElseThrow().unit();
+    private MeasuredRange rangeByUnit(MetricKey of, double value) {
+        Unit unit = unit(of);
         // The sample lacks the extremes, and these counts cover only a part of the load or of the time.
-        if (metric.endsWith(".max")
-                || metric.endsWith(".p99.9")
-                || metric.equals("stale-reads")
-                || (unit == Unit.COUNT && of.phase().startsWith("settled "))) {
+        if ((of.statistic() != null && of.statistic().isExtreme()) || of.name() == MetricName.STALE_READS
+                || (unit == Unit.COUNT && of.period().is(PeriodType.SETTLED))) {
             return new MeasuredRange(value / ERROR, Double.POSITIVE_INFINITY);
         }
         if (unit != Unit.DURATION) {
@@ -126,18 +136,18 @@ final class MetricRanges {
     }
 
     /** Returns the share of the served requests that can meet a stale DNS answer in only one of the two runs. */
-    private double cachedShare(Expectation of) {
-        if (weight == 1 || isSteady(of) || !of.metric().startsWith("latency.")) {
+    private double cachedShare(MetricKey of) {
+        if (weight == 1 || isSteady(of) || of.kind() != MetricKind.LATENCY) {
             return 0;
         }
         double requests = cache.staleSeconds()
-                * offered(of, Expectation.WHOLE)
+                * measures.offered(of.in(MetricPeriod.WHOLE))
                 / sample.run().simulated();
-        return requests / Math.max(1, offered(of, of.phase()) * value("availability", of));
+        return requests / Math.max(1, measures.offered(of) * value(of.named(MetricName.AVAILABILITY, null)));
     }
 
-    private static boolean isSteady(Expectation of) {
-        return of.phase().equals("before") || of.phase().startsWith("settled ");
+    private static boolean isSteady(MetricKey of) {
+        return of.period().is(PeriodType.BEFORE) || of.period().is(PeriodType.SETTLED);
     }
 
     /** A sample that loses many commits shows that the exact run loses some. */
@@ -149,9 +159,9 @@ final class MetricRanges {
                 loss(Math.max(seconds, secondsAtRisk())).most());
     }
 
-    private MeasuredRange commits(double affected, Expectation of) {
+    private MeasuredRange commits(double affected, MetricKey of) {
         double inLag =
-                lagSeconds() * offered(of, Expectation.WHOLE) / sample.run().simulated();
+                lagSeconds() * measures.offered(of.in(MetricPeriod.WHOLE)) / sample.run().simulated();
         double some = Math.min(1, count(affected).least());
         return new MeasuredRange(
                 Math.max(some, count(Math.max(0, affected - inLag)).least()),
@@ -173,18 +183,18 @@ final class MetricRanges {
                 .reduce(0, Math::max);
     }
 
-    private MeasuredRange share(double value, Expectation of) {
-        double offered = (double) Math.max(1, offered(of, of.phase()));
+    private MeasuredRange share(double value, MetricKey of) {
+        double offered = (double) Math.max(1, measures.offered(of));
         MeasuredRange range = failures(value * offered, of);
         return new MeasuredRange(range.least() / offered, range.most() / offered);
     }
 
-    private MeasuredRange failures(double count, Expectation of) {
+    private MeasuredRange failures(double count, MetricKey of) {
         double seconds = sample.faults().stream()
                 .mapToDouble(each -> each.downtime().seconds())
                 .sum();
         double rate =
-                isSteady(of) ? 0 : offered(of, Expectation.WHOLE) / sample.run().simulated();
+                isSteady(of) ? 0 : measures.offered(of.in(MetricPeriod.WHOLE)) / sample.run().simulated();
         // After a fault, reads succeed for up to two sparse heartbeats. Their commits then fail, although the real ones
         // only wait.
         double spurious = Math.min(
@@ -208,10 +218,6 @@ final class MetricRanges {
                                         < (double) each.connections().waitNanos());
     }
 
-    private long offered(Expectation of, String phase) {
-        boolean ofClients = MetricCatalog.find(of.metric()).orElseThrow().takes(Metric.Argument.REGION_OR_WORKLOAD);
-        return measures.offered(ofClients ? of.arguments() : List.of(), phase);
-    }
 
     private MeasuredRange count(double value) {
         double noise = DEVIATIONS * Math.sqrt(value * weight);
@@ -285,12 +291,9 @@ final class MetricRanges {
         return new MeasuredRange(Math.max(0, (value - slack) / factor), value * factor + slack);
     }
 
-    private double value(String metric, Expectation of) {
-        return value(metric, of.arguments(), of.phase());
-    }
 
-    double value(String metric, List<String> arguments, String phase) {
-        return Objects.requireNonNullElse(measures.value(metric, arguments, phase), 0.0);
+    double value(MetricKey key) {
+        return Objects.requireNonNullElse(measures.value(key), 0.0);
     }
 
     double statedSeconds(FaultResult fault) {

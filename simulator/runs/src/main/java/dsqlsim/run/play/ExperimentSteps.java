@@ -27,6 +27,7 @@ import dsqlsim.trace.Tracer;
 import dsqlsim.trace.Tracer.Labels;
 import dsqlsim.trace.Tracer.Tracers;
 import dsqlsim.txn.OpenWaits.WaitSource;
+import dsqlsim.vocabulary.MetricPeriod.PeriodType;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.Clients;
 import dsqlsim.workload.Ids;
@@ -314,7 +315,7 @@ final class ExperimentSteps {
         recorder.watchBlockers(new BlockerLog(run.blockers));
         if (run.options.settledPhases()
                 || scenario.expectations().stream()
-                        .anyMatch(each -> each.phase().startsWith("settled "))) {
+                        .anyMatch(each -> each.period().is(PeriodType.SETTLED))) {
             recorder.measureSettledPhases();
         }
     }

@@ -9,7 +9,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.service.MonitorSpec;
 import dsqlsim.service.Order.ScheduledOrder;
 import dsqlsim.vocabulary.Doubt;
-import dsqlsim.vocabulary.LimitKind;
+import dsqlsim.vocabulary.MetricKind;
 import dsqlsim.vocabulary.WarningKind;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,7 +69,7 @@ final class OrderRehearsal {
                                 WarningKind.UNCERTAIN_OBJECTIVE,
                                 "the load decides whether a failover stays in its region, so its type may be wrong",
                                 "list it under 'faults', and state its 'disruption'")
-                        .about(LimitKind.DOWNTIME, LimitKind.DATA_LOSS));
+                        .about(MetricKind.DOWNTIME, MetricKind.DATA_LOSS));
     }
 
     private Experiment play(Scenario scenario, Architecture architecture, long seed) {

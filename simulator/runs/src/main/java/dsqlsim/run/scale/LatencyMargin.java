@@ -2,9 +2,10 @@ package dsqlsim.run.scale;
 
 import dsqlsim.fault.Fault;
 import dsqlsim.ledger.Settings;
+import dsqlsim.report.Limit;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.scenario.Scenario.Objective;
+import dsqlsim.vocabulary.MetricKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,15 +26,14 @@ public final class LatencyMargin {
     public static long expectedNanos(Scenario scenario, String fault) {
         return lowestLimit(scenario.expectations().stream()
                 .filter(each ->
-                        each.phase().equals(Expectation.WHOLE) || each.phase().equals(fault)));
+                        each.period().covers(fault)));
     }
 
-    private static long lowestLimit(Stream<Expectation> expectations) {
+    private static long lowestLimit(Stream<Limit> expectations) {
         return expectations
-                .filter(each -> each.metric().equals("rto") || each.metric().equals("endpoint-rto"))
-                .filter(each -> each.value() > 0 && !each.comparator().holds(Double.MAX_VALUE, each.value()))
-                .mapToLong(each -> Math.round(each.value() * 1e9))
-                .reduce(Long.MAX_VALUE, Math::min);
+                .filter(each -> each.kind() == MetricKind.DOWNTIME && each.bound() > 0 && each.isUpperBound())
+.mapToLong(each -> Math.round(each.bound() * 1e9))
+.reduce(Long.MAX_VALUE, Math::min);
     }
 
     /** Returns true if an objective or an expectation limits the downtime of a fault to less than a second. */

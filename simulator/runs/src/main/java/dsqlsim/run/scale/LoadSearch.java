@@ -5,6 +5,7 @@ import dsqlsim.fault.FaultTrait;
 import dsqlsim.kernel.LoadScale;
 import dsqlsim.kernel.LoadScale.TypeScale;
 import dsqlsim.kernel.LoadScale.WorkloadScale;
+import dsqlsim.report.Limit;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.txn.Verb;
 import dsqlsim.workload.ArrivalsSpec;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
@@ -83,9 +85,10 @@ final class LoadSearch {
         workloads = scenario.workloads();
         optimistic = scenario.topology().design().family() == Family.DSQL;
         double served = scenario.settings().number("measure.served-share");
-        double rtoSeconds = scenario.failureObjectives().stream()
-                .filter(each -> each.rtoNanos() >= 0)
-                .mapToDouble(each -> Math.max(1, each.rtoNanos() / 1e9))
+        double rtoSeconds = DoubleStream.concat(
+                scenario.failureObjectives().stream().filter(each -> each.rtoNanos() >= 0).mapToDouble(each -> each.rtoNanos() / 1e9),
+                scenario.expectations().stream().filter(Limit::limitsDowntime).mapToDouble(Limit::bound))
+                .map(each -> Math.max(1, each))
                 .min()
                 .orElse(Double.POSITIVE_INFINITY);
         for (Scenario.Objective each : scenario.objectives()) {

@@ -8,13 +8,17 @@ import dsqlsim.metric.Metric;
 import dsqlsim.metric.Metric.Restriction;
 import dsqlsim.metric.Metric.Unit;
 import dsqlsim.metric.MetricCatalog;
-import dsqlsim.scenario.Scenario.Expectation;
-import dsqlsim.scenario.Scenario.Expectation.Comparator;
+import dsqlsim.report.Limit;
+import dsqlsim.report.LimitComparator;
+import dsqlsim.report.StatedLimit;
 import dsqlsim.text.Keywords;
 import dsqlsim.text.Numeral;
 import dsqlsim.text.Suggestion;
 import dsqlsim.text.UserText;
 import dsqlsim.vocabulary.EventTypes;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricName;
+import dsqlsim.vocabulary.MetricPeriod;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Diagnosis;
@@ -47,7 +51,7 @@ final class ExpectationParser {
     private final List<String> regions;
     private final List<String> workloads;
     private final List<WorkloadSpec> specs;
-    private final List<String> phases = new ArrayList<>(List.of("before", "after", Expectation.WHOLE));
+    private final List<String> phases = new ArrayList<>(List.of("before", "after", MetricPeriod.WHOLE.text()));
 
     ExpectationParser(Topology topology, List<WorkloadSpec> workloads, List<Fault> faults) {
         this.regions = topology.places().fullRegionNames();
@@ -61,7 +65,7 @@ final class ExpectationParser {
     }
 
     /** Nothing if it is none; that is then a problem of the scenario. */
-    Optional<Expectation> parse(Cursor yaml) {
+    Optional<Limit> parse(Cursor yaml) {
         String text = yaml.value(TEXT).strip().replaceAll("\\s+", " ");
         if (text.isEmpty()) {
             return Optional.empty();
@@ -110,18 +114,18 @@ final class ExpectationParser {
                 : Suggestion.of(given, MetricCatalog.names());
     }
 
-    private Expectation expectation(Cursor yaml, String text, Metric metric, Matcher matcher) {
+    private Limit expectation(Cursor yaml, String text, Metric metric, Matcher matcher) {
         List<String> arguments = arguments(yaml, metric, matcher.group(2));
-        Comparator comparator = comparator(matcher.group(3));
+        LimitComparator comparator = comparator(matcher.group(3));
         boolean verdict = metric.unit() == Unit.VERDICT;
         String value = verdict ? spelled(matcher.group(4), MetricCatalog.VERDICTS) : matcher.group(4);
         if (verdict) {
             verdict(yaml, comparator, value);
         }
-        double number = verdict ? 0 : number(yaml, metric, value);
+        double number = verdict ? 1 : number(yaml, metric, value);
         String phase = phase(yaml, metric, matcher.group(5));
-        return new Expectation(
-                text, metric.name(), arguments, comparator, number, verdict ? value : null, phase, yaml.line());
+        MetricKey key = metric.key().about(arguments).in(MetricPeriod.parse(phase));
+        return new Limit(StatedLimit.expectation(text), key, comparator, number, metric.unit().symbol(), verdict ? value : null, yaml.line());
     }
 
     private List<String> arguments(Cursor yaml, Metric metric, String given) {
@@ -140,7 +144,7 @@ final class ExpectationParser {
         }
         for (int i = 0; i < arguments.size(); i++) {
             List<String> known = new ArrayList<>(known(metric.arguments().get(i)));
-            if (metric.name().equals("abort-rate")) {
+            if (metric.key().name() == MetricName.ABORT_RATE) {
                 known.addAll(WorkloadRules.transactionNames(specs));
             }
             arguments.set(i, spelled(arguments.get(i), known));
@@ -178,8 +182,8 @@ final class ExpectationParser {
         };
     }
 
-    private static void verdict(Cursor yaml, Comparator comparator, String value) {
-        if (comparator != Comparator.EQUAL && comparator != Comparator.NOT_EQUAL) {
+    private static void verdict(Cursor yaml, LimitComparator comparator, String value) {
+        if (comparator != LimitComparator.EQUAL && comparator != LimitComparator.NOT_EQUAL) {
             yaml.refuse("expected == or != before a verdict");
         }
         if (!MetricCatalog.VERDICTS.contains(value)) {
@@ -234,7 +238,7 @@ final class ExpectationParser {
     }
 
     private String phase(Cursor yaml, Metric metric, String given) {
-        String phase = given == null ? Expectation.WHOLE : spelled(given.strip(), phases);
+        String phase = given == null ? MetricPeriod.WHOLE.text() : spelled(given.strip(), phases);
         if (!phases.contains(phase)) {
             yaml.refuseReference("unknown phase '" + phase + "'" + Suggestion.of(phase, phases) + " (known: "
                     + String.join(", ", phases) + ")");
@@ -255,9 +259,9 @@ final class ExpectationParser {
         return Keywords.match(text, known).orElse(text);
     }
 
-    private static Comparator comparator(String given) {
+    private static LimitComparator comparator(String given) {
         String symbol = given.equals("=") ? "==" : given.equals("<>") ? "!=" : given;
-        for (Comparator each : Comparator.values()) {
+        for (LimitComparator each : LimitComparator.values()) {
             if (each.symbol().equals(symbol)) {
                 return each;
             }

@@ -12,6 +12,7 @@ import dsqlsim.ledger.Assumption;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
+import dsqlsim.report.Limit;
 import dsqlsim.scenario.ClientPreset;
 import dsqlsim.scenario.DistantTimers;
 import dsqlsim.scenario.FailureRate;
@@ -25,7 +26,6 @@ import dsqlsim.scenario.RetiredSettings;
 import dsqlsim.scenario.Rules;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.ClockSpec;
-import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.scenario.Scenario.Isolation;
 import dsqlsim.scenario.Scenario.LinkDelay;
 import dsqlsim.scenario.Scenario.Surroundings;
@@ -260,8 +260,8 @@ final class ScenarioParser {
                         .or(null, each -> CacheParser.parse(each, topology)));
     }
 
-    private static List<Expectation> expectations(Cursor yaml, ExpectationParser parser) {
-        List<Optional<Expectation>> read = yaml.or(List.of(), each -> each.values(parser::parse));
+    private static List<Limit> expectations(Cursor yaml, ExpectationParser parser) {
+        List<Optional<Limit>> read = yaml.or(List.of(), each -> each.values(parser::parse));
         return read.stream().flatMap(Optional::stream).toList();
     }
 

@@ -44,10 +44,10 @@ class ScenarioReaderTest {
     void expectationsKeepTheirPlaceAndTheirNumbers() throws InvalidScenario {
         Scenario scenario = read(PAGE);
         assertThat(scenario.expectations()).hasSize(5);
-        assertThat(scenario.expectations().get(1).value()).isEqualTo(15);
-        assertThat(scenario.expectations().get(1).arguments()).containsExactly("us-east-1", "write");
-        assertThat(scenario.expectations().get(2).value()).isEqualTo(0.99);
-        assertThat(scenario.expectations().get(2).phase()).isEqualTo("ohio-cut-off");
+        assertThat(scenario.expectations().get(1).bound()).isEqualTo(15);
+        assertThat(scenario.expectations().get(1).metric().arguments()).containsExactly("us-east-1", "write");
+        assertThat(scenario.expectations().get(2).bound()).isEqualTo(0.99);
+        assertThat(scenario.expectations().get(2).period().text()).isEqualTo("ohio-cut-off");
         assertThat(scenario.expectations().get(0).line()).isEqualTo(33);
     }
 

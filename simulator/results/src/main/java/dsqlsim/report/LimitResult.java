@@ -1,0 +1,67 @@
+package dsqlsim.report;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dsqlsim.report.StatedLimit.LimitForm;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One half of an objective or one expectation, with the figure that it limits.
+ *
+ * @param limit the identity of the limit
+ * @param metric the name of the metric, such as {@code rto} or {@code latency.commit.p99}; {@code data-at-risk} for an RPO objective
+ * @param scope the arguments of the metric, such as a workload, or a region and an operation; empty for all clients
+ * @param comparison {@code <}, {@code <=}, {@code ==}, {@code !=}, {@code >=} or {@code >}
+ * @param bound the number with which the metric is compared; left out for the verdict of a safety check
+ * @param unit the unit of the bound, as in an expectation; left out for the verdict of a safety check
+ * @param safetyVerdict the verdict with which a safety check is compared; otherwise left out
+ * @param period {@code whole}, {@code before}, {@code after} or a fault's id. That id can follow {@code recovery} or {@code settled}.
+ * @param verdict the verdict; left out if the objective of another fault takes its place
+ */
+@JsonPropertyOrder({"limit", "metric", "scope", "comparison", "bound", "unit", "safety-verdict", "period", "verdict"})
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record LimitResult(
+        @JsonProperty(required = true) StatedLimit limit,
+        @JsonProperty(required = true) String metric,
+        @JsonProperty(required = true) List<String> scope,
+        @JsonProperty(required = true) String comparison,
+        @Nullable Double bound,
+        @Nullable String unit,
+        @JsonProperty("safety-verdict") @Nullable String safetyVerdict,
+        @JsonProperty(required = true) String period,
+        @Nullable Verdict verdict) {
+
+    public LimitResult {
+        scope = Frozen.list(scope);
+    }
+
+    public static LimitResult of(Limit of, @Nullable Verdict verdict) {
+        return new LimitResult(
+                of.id(),
+                of.metric().label(),
+                of.metric().arguments(),
+                of.comparator().symbol(),
+                of.safetyVerdict() == null ? (Double) of.bound() : null,
+                of.unit(),
+                of.safetyVerdict(),
+                of.period().text(),
+                verdict);
+    }
+
+    public LimitResult with(@Nullable Verdict other) {
+        return new LimitResult(limit, metric, scope, comparison, bound, unit, safetyVerdict, period, other);
+    }
+
+    /** Returns true for the objective of a fault that a run never injected. Only this record has its verdict. */
+    public boolean isOfAbsentFault(List<FaultResult> faults) {
+        return limit.kind() != LimitForm.EXPECTATION
+                && faults.stream().noneMatch(each -> each.id().equals(limit.subject()));
+    }
+
+    /** Returns this record with the verdict that its expectation or its fault shows. */
+    LimitResult asIn(List<ExpectationResult> expectations, List<FaultResult> faults) {
+        return isOfAbsentFault(faults) ? this : with(limit.verdictIn(expectations, faults, List.of()));
+    }
+}
