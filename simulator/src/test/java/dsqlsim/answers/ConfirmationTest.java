@@ -297,7 +297,7 @@ class ConfirmationTest {
                         .readings())
                 .filteredOn(each -> !each.limit().equals(StatedLimit.COVERAGE))
                 .isNotEmpty()
-                .noneMatch(each -> each.clear());
+                .noneMatch(each -> each.certain());
     }
 
     @Test

@@ -31,7 +31,8 @@ class EqualLimitsTest implements AnswerProperty {
             faults: [{at: 20s, disruption: application, load: {factor: x2.5}}]
             """;
 
-    private static final List<String> ESTIMATE = List.of("settings.measure.estimate=on", "settings.measure.estimate-budget=100000");
+    private static final List<String> ESTIMATE =
+            List.of("settings.measure.estimate=on", "settings.measure.estimate-budget=100000");
 
     @Test
     @Searched(SearchArea.ANSWERS)
@@ -40,8 +41,14 @@ class EqualLimitsTest implements AnswerProperty {
     }
 
     @ParameterizedTest
-    @CsvSource({"25s, rto <= 30s, UNKNOWN", "25s, 'rto(us-east-1, write) < 30s', UNKNOWN", "25s, endpoint-rto <= 30s, UNKNOWN", "90s, rto <= 30s, MISSED"})
-    void aRunThatEndsSoonAfterItsFaultPassesNoLimitOnDowntime(String duration, String line, Verdict verdict) throws Exception {
+    @CsvSource({
+        "25s, rto <= 30s, UNKNOWN",
+        "25s, 'rto(us-east-1, write) < 30s', UNKNOWN",
+        "25s, endpoint-rto <= 30s, UNKNOWN",
+        "90s, rto <= 30s, MISSED"
+    })
+    void aRunThatEndsSoonAfterItsFaultPassesNoLimitOnDowntime(String duration, String line, Verdict verdict)
+            throws Exception {
         RunResult result = run(LATE + "expect: ['" + line + "']", List.of("duration=" + duration));
         assertThat(result.expectations().getFirst().verdict()).isEqualTo(verdict);
     }
@@ -56,14 +63,18 @@ class EqualLimitsTest implements AnswerProperty {
             overrides.add("duration=" + (UserSystem.FAULT_AT + system.choices.between(2, 25)) + "s");
         }
         RunResult plain = run(text, overrides);
-        double measured = plain.faults().isEmpty() ? 0 : plain.faults().getFirst().downtime().seconds();
+        double measured = plain.faults().isEmpty()
+                ? 0
+                : plain.faults().getFirst().downtime().seconds();
         long millis = switch (system.choices.between(0, 3)) {
             case 0 -> 1000L * system.choices.between(0, 40);
             case 1 -> Math.max(1000, (long) (1000 * measured) - system.choices.between(0, 500));
             case 2 -> Math.max(1000, (long) (1000 * measured) + system.choices.between(1, 2000));
             default -> 1000 * (long) (2 * measured + 5);
         };
-        assertThat(requireSameVerdict(text, millis, overrides).metrics()).as("figures with a limit").isEqualTo(plain.metrics());
+        assertThat(requireSameVerdict(text, millis, overrides).metrics())
+                .as("figures with a limit")
+                .isEqualTo(plain.metrics());
         overrides.addAll(ESTIMATE);
         requireSameVerdict(text, millis, overrides);
     }
@@ -79,7 +90,8 @@ class EqualLimitsTest implements AnswerProperty {
     }
 
     /** Returns the result of the expectation. */
-    private static RunResult requireSameVerdict(String text, long millis, List<String> overrides) throws InvalidScenario {
+    private static RunResult requireSameVerdict(String text, long millis, List<String> overrides)
+            throws InvalidScenario {
         RunResult objective = run(text + UserSystem.objectives("rto: " + millis + "ms"), overrides);
         RunResult expectation = run(text + "expect: [rto <= " + millis + "ms]\n", overrides);
         // An objective judges each of several faults on its own, and the expectation their whole outage.
@@ -88,7 +100,9 @@ class EqualLimitsTest implements AnswerProperty {
                     ? VerdictRules.verdict(objective)
                     : VerdictRules.worst(objective.faults(), VerdictRules::rtoVerdict);
             ExpectationResult line = expectation.expectations().getFirst();
-            assertThat(line.verdict()).as("%s with %s: %s", line.text(), overrides, line.found()).isEqualTo(stated);
+            assertThat(line.verdict())
+                    .as("%s with %s: %s", line.text(), overrides, line.found())
+                    .isEqualTo(stated);
         }
         return expectation;
     }

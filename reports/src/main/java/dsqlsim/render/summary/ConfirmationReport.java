@@ -81,7 +81,14 @@ public record ConfirmationReport(RunResult result) {
         return confirmation()
                 .flatMap(each -> each.of(limit))
                 .map(ConfirmationText::range)
-                .orElse("");
+                .orElseGet(() -> unconfirmed(List.of(limit)));
+    }
+
+    /** Says if a limit passed with one seed, although another seed can miss it. */
+    private String unconfirmed(List<StatedLimit> limits) {
+        boolean lucky = result.limits().stream()
+                .anyMatch(each -> limits.contains(each.limit()) && each.verdict() == Verdict.MET && !each.certain());
+        return lucky && result.replications().count() == 1 && result.run().measured() == null ? "one seed" : "";
     }
 
     /** Returns the range of one half of the objective of some faults: that of the fault with the worst figure. */
@@ -90,7 +97,9 @@ public record ConfirmationReport(RunResult result) {
                 .filter(each -> each.most() != null)
                 .max(Comparator.comparing(ConfirmedLimit::most))
                 .map(ConfirmationText::range)
-                .orElse("");
+                .orElseGet(() -> unconfirmed(faults.stream()
+                        .map(each -> new StatedLimit(half, each.id()))
+                        .toList()));
     }
 
     /** Returns the clause that says why further seeds did not pass one half of the objective of some faults. */

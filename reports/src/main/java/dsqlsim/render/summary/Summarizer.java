@@ -130,7 +130,9 @@ public final class Summarizer {
                 result.faults(),
                 result.workloads(),
                 result.expectations(),
-                result.safety(), result.limits(), result.metrics());
+                result.safety(),
+                result.limits(),
+                result.metrics());
         List<SummaryLine> lines = inputs();
         result.faults().stream()
                 .filter(each -> each.objective() != null)

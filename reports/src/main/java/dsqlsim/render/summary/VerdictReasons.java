@@ -80,7 +80,8 @@ public final class VerdictReasons {
             return Optional.empty();
         }
         boolean judged = runs.status() == RunStatus.PASS
-                || !result.expectations().isEmpty() || !result.limits().isEmpty()
+                || !result.expectations().isEmpty()
+                || !result.limits().isEmpty()
                 || result.faults().stream().anyMatch(each -> each.objective() != null);
         int failed = runs.status() == RunStatus.FAIL ? runs.alike() : 0;
         List<String> parts = new ArrayList<>();

@@ -24,7 +24,20 @@ public record Doubt(
         double error) {
     /** The kinds against which every doubt has been checked. A doubt spares only these, so a new kind gets all doubts. */
     private static final Set<MetricKind> SAFE_UNLESS_NAMED = Set.of(
-            MetricKind.DOWNTIME, MetricKind.RECOVERY_STEP, MetricKind.DATA_LOSS, MetricKind.AVAILABILITY, MetricKind.UNCERTAIN_COMMITS, MetricKind.THROUGHPUT, MetricKind.LATENCY, MetricKind.INTERNAL_WAIT, MetricKind.ABORTS, MetricKind.ANOMALIES, MetricKind.CLUSTER_SIZE, MetricKind.EVENTS, MetricKind.COST, MetricKind.SAFETY);
+            MetricKind.DOWNTIME,
+            MetricKind.RECOVERY_STEP,
+            MetricKind.DATA_LOSS,
+            MetricKind.AVAILABILITY,
+            MetricKind.UNCERTAIN_COMMITS,
+            MetricKind.THROUGHPUT,
+            MetricKind.LATENCY,
+            MetricKind.INTERNAL_WAIT,
+            MetricKind.ABORTS,
+            MetricKind.ANOMALIES,
+            MetricKind.CLUSTER_SIZE,
+            MetricKind.EVENTS,
+            MetricKind.COST,
+            MetricKind.SAFETY);
 
     public Doubt {
         if (!kind.isDoubt()) {
@@ -40,7 +53,9 @@ public record Doubt(
 
     /** Returns this doubt about some kinds of metric only. */
     public Doubt about(MetricKind... kinds) {
-        return sparing(SAFE_UNLESS_NAMED.stream().filter(each -> !List.of(kinds).contains(each)).toArray(MetricKind[]::new));
+        return sparing(SAFE_UNLESS_NAMED.stream()
+                .filter(each -> !List.of(kinds).contains(each))
+                .toArray(MetricKind[]::new));
     }
 
     /** Returns this doubt about all kinds of metric but some. */
@@ -50,7 +65,14 @@ public record Doubt(
 
     /** Returns this doubt about each harm that a fault can do to clients. */
     public Doubt aboutHarmOf(String id) {
-        return about(MetricKind.DOWNTIME, MetricKind.DATA_LOSS, MetricKind.AVAILABILITY, MetricKind.UNCERTAIN_COMMITS, MetricKind.THROUGHPUT, MetricKind.LATENCY).aboutFault(id);
+        return about(
+                        MetricKind.DOWNTIME,
+                        MetricKind.DATA_LOSS,
+                        MetricKind.AVAILABILITY,
+                        MetricKind.UNCERTAIN_COMMITS,
+                        MetricKind.THROUGHPUT,
+                        MetricKind.LATENCY)
+                .aboutFault(id);
     }
 
     public boolean concerns(MetricKind metric) {
@@ -79,7 +101,8 @@ public record Doubt(
 
     /** Returns a doubt about a part of a fault that did not happen. The reason follows the name of the fault. */
     public static Doubt partlyTested(String fault, String reason, String step) {
-        return of(WarningKind.PARTLY_TESTED_FAULT, "fault '" + fault + "': " + reason, step).aboutHarmOf(fault);
+        return of(WarningKind.PARTLY_TESTED_FAULT, "fault '" + fault + "': " + reason, step)
+                .aboutHarmOf(fault);
     }
 
     /** Returns the reason and the step, as the warnings of a result list them. */

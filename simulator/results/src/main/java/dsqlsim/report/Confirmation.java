@@ -60,10 +60,24 @@ public record Confirmation(
      * @param least the lowest figure of those runs; left out if no run has one
      * @param most the highest figure of those runs; left out if no run has one
      * @param pooled the requests of all runs; left out unless the figure is steady
-     * @param doubt the doubt about chance that decided, because the runs were too few; otherwise left out
+     * @param doubt only in 0.14.0: the doubt about chance that decided, because the runs were too few
+     * @param estimated true if the further runs were smaller copies, so that {@code least} and {@code most} are estimates; otherwise left out
+     * @param decidingBudget the {@code measure.confirm-budget} with which the missing runs would fit; left out unless the budget ended the test
      */
     @JsonPropertyOrder({
-        "limit", "verdict", "basis", "runs", "missed", "unknown", "unit", "least", "most", "pooled", "doubt"
+        "limit",
+        "verdict",
+        "basis",
+        "runs",
+        "missed",
+        "unknown",
+        "unit",
+        "least",
+        "most",
+        "pooled",
+        "doubt",
+        "estimated",
+        "deciding-budget"
     })
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ConfirmedLimit(
@@ -77,7 +91,9 @@ public record Confirmation(
             @Nullable Double least,
             @Nullable Double most,
             @Nullable PooledShare pooled,
-            @Nullable RunDoubt doubt) {}
+            @Nullable RunDoubt doubt,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean estimated,
+            @JsonProperty("deciding-budget") @Nullable Long decidingBudget) {}
 
     /** The samples that count against the limit on a steady figure. */
     public enum BadSampleKind {

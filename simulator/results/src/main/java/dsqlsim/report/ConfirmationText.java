@@ -1,6 +1,7 @@
 package dsqlsim.report;
 
 import dsqlsim.report.Confirmation.ConfirmedLimit;
+import dsqlsim.report.Confirmation.LimitBasis;
 import dsqlsim.report.Confirmation.PooledShare;
 import dsqlsim.text.Figures;
 import java.util.List;
@@ -26,7 +27,9 @@ public final class ConfirmationText {
         }
         String least = Figures.value(of.least(), of.unit());
         String most = Figures.value(of.most(), of.unit());
-        return (least.equals(most) ? least + " in all " : least + " to " + most + " in ") + of.runs() + " runs";
+        return (least.equals(most) ? least + " in all " : least + " to " + most + " in ")
+                + of.runs()
+                + (of.estimated() ? " runs, estimated" : " runs");
     }
 
     /** Returns a clause that names a limit, and says why it did not pass. */
@@ -54,11 +57,16 @@ public final class ConfirmationText {
         if (of.unknown() > of.missed()) {
             return of.unknown() + " of " + of.runs() + " seeds cannot verify " + name;
         }
-        return missed
-                + switch (of.basis()) {
-                    case BUDGET -> ", and the budget allows no further run; raise measure.confirm-budget";
-                    case SHARE, POOLED -> ", which is too close to the tolerated share; give the limit more room";
-                };
+        if (of.basis() != LimitBasis.BUDGET) {
+            return missed + ", which is too close to the tolerated share; give the limit more room";
+        }
+        String step = of.decidingBudget() == null
+                ? "raise measure.confirm-budget"
+                : "to decide, set measure.confirm-budget to " + of.decidingBudget();
+        return of.missed() > 0
+                ? missed + ", and the budget allows no further run; " + step
+                : "the budget allows only " + Figures.counted(of.runs(), "run") + ", which cannot confirm " + name
+                        + "; " + step;
     }
 
     private static String pooled(ConfirmedLimit of, PooledShare pool) {

@@ -5,11 +5,7 @@ import dsqlsim.report.Confirmation.ConfirmedLimit;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.StatedLimit.LimitForm;
 import dsqlsim.text.Figures;
-import dsqlsim.vocabulary.Warning;
-import dsqlsim.vocabulary.WarningKind;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,27 +14,14 @@ public record ConfirmedVerdicts(Confirmation confirmation) {
 
     /** Returns a result with the confirmed verdicts. The caller decides whether the result also lists the confirmation. */
     public RunResult in(RunResult stated) {
-        List<RunDoubt> withheld = confirmation.limits().stream()
-                .map(ConfirmedLimit::doubt)
-                .filter(Objects::nonNull)
-                .distinct()
-                .toList();
-        List<RunDoubt> doubts = new ArrayList<>(stated.doubts());
-        List<String> texts = withheld.stream().map(RunDoubt::text).toList();
-        doubts.removeIf(each -> texts.contains(each.text()));
-        doubts.addAll(withheld);
         return stated.toBuilder()
                 .faults(stated.faults().stream().map(this::in).toList())
                 .expectations(in(stated.expectations()))
-                .limits(stated.limits().stream().map(each -> each.with(verdict(each.limit(), each.verdict()))).toList())
+                .limits(stated.limits().stream()
+                        .map(each -> each.with(verdict(each.limit(), each.verdict())))
+                        .toList())
                 .verdict(VerdictRules.replications(
                         List.of(stated.verdict(), VerdictRules.runVerdict(false, confirmation.verdict()))))
-                .doubts(doubts)
-                .addWarnings(Warning.all(
-                        WarningKind.REPEATED_DOUBT,
-                        texts.stream()
-                                .filter(each -> !stated.warnings().contains(each))
-                                .toList()))
                 .build();
     }
 
@@ -74,8 +57,18 @@ public record ConfirmedVerdicts(Confirmation confirmation) {
         if (decisive == null) {
             return of;
         }
-        String found = Figures.value(of.worst() == null ? of.value() : of.worst(), of.unit()) + ", but " + decisive.reason();
-        return new ExpectationResult(of.text(), of.value(), verdict(limit, of.verdict()), of.line(), of.unit(), found, null, of.worst(), of.runs());
+        String found =
+                Figures.value(of.worst() == null ? of.value() : of.worst(), of.unit()) + ", but " + decisive.reason();
+        return new ExpectationResult(
+                of.text(),
+                of.value(),
+                verdict(limit, of.verdict()),
+                of.line(),
+                of.unit(),
+                found,
+                null,
+                of.worst(),
+                of.runs());
     }
 
     private FaultResult in(FaultResult fault) {
@@ -85,23 +78,22 @@ public record ConfirmedVerdicts(Confirmation confirmation) {
         if (stated == null || (failed(rto).isEmpty() && failed(rpo).isEmpty())) {
             return fault;
         }
-        FaultResult doubted = fault;
-        for (StatedLimit half : List.of(rto, rpo)) {
-            Optional<RunDoubt> doubt = failed(half).map(ConfirmedLimit::doubt);
-            if (doubt.isPresent()) {
-                doubted = doubted.withDoubt(half.kind(), doubt.get());
-            }
-        }
-        return doubted.judged(VerdictRules.withVerdicts(stated, verdict(rto, stated.rtoVerdict()), verdict(rpo, stated.rpoVerdict())));
+        return fault.judged(VerdictRules.withVerdicts(
+                stated, verdict(rto, stated.rtoVerdict()), verdict(rpo, stated.rpoVerdict())));
     }
 
     private @Nullable Verdict verdict(StatedLimit limit, @Nullable Verdict stated) {
-        return stated == null ? null : VerdictRules.weigh(stated, caveats(limit)).verdict();
+        return stated == null
+                ? null
+                : VerdictRules.weigh(stated, caveats(limit)).verdict();
     }
 
     private List<Caveat> caveats(StatedLimit limit) {
         return failed(limit).stream()
-                .map(each -> new Caveat(each.verdict() == Verdict.MISSED ? CaveatEffect.MISS : CaveatEffect.NO_PASS, ConfirmationText.briefReason(each), null))
+                .map(each -> new Caveat(
+                        each.verdict() == Verdict.MISSED ? CaveatEffect.MISS : CaveatEffect.NO_PASS,
+                        ConfirmationText.briefReason(each),
+                        null))
                 .toList();
     }
 

@@ -81,7 +81,10 @@ public record ExpectationResult(
     private static Double worst(List<ExpectationResult> runs, Verdict verdict) {
         String text = runs.get(0).text;
         boolean lowIsWorse = text.contains(">")
-                || (text.contains("==") && MetricKey.parse(text.split("[ (=]", 2)[0]).filter(each -> each.name().isHigherBetter()).isPresent());
+                || (text.contains("==")
+                        && MetricKey.parse(text.split("[ (=]", 2)[0])
+                                .filter(each -> each.name().isHigherBetter())
+                                .isPresent());
         return runs.stream()
                 .filter(each -> each.value != null)
                 .max(Comparator.comparing((ExpectationResult each) -> each.verdict == verdict)

@@ -136,7 +136,8 @@ public record FaultResult(
     /** Returns this fault with a doubt about one half of its objective, or without one for null. */
     public FaultResult withDoubt(LimitForm half, RunDoubt doubt) {
         FaultEvidence old = detail.evidence();
-        return withDetail(each -> each.evidence(half == LimitForm.RTO ? old.withDoubts(doubt, old.rpoDoubt()) : old.withDoubts(old.rtoDoubt(), doubt)));
+        return withDetail(each -> each.evidence(
+                half == LimitForm.RTO ? old.withDoubts(doubt, old.rpoDoubt()) : old.withDoubts(old.rtoDoubt(), doubt)));
     }
 
     /** Returns this fault with the evidence that its outage never ends. It must have an objective. */

@@ -3,7 +3,6 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import dsqlsim.report.StatedLimit.LimitForm;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +18,20 @@ import org.jspecify.annotations.Nullable;
  * @param safetyVerdict the verdict with which a safety check is compared; otherwise left out
  * @param period {@code whole}, {@code before}, {@code after} or a fault's id. That id can follow {@code recovery} or {@code settled}.
  * @param verdict the verdict; left out if the objective of another fault takes its place
+ * @param certain true if it is met, and no other seed can miss it; otherwise left out
  */
-@JsonPropertyOrder({"limit", "metric", "scope", "comparison", "bound", "unit", "safety-verdict", "period", "verdict"})
+@JsonPropertyOrder({
+    "limit",
+    "metric",
+    "scope",
+    "comparison",
+    "bound",
+    "unit",
+    "safety-verdict",
+    "period",
+    "verdict",
+    "certain"
+})
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LimitResult(
         @JsonProperty(required = true) StatedLimit limit,
@@ -31,13 +42,14 @@ public record LimitResult(
         @Nullable String unit,
         @JsonProperty("safety-verdict") @Nullable String safetyVerdict,
         @JsonProperty(required = true) String period,
-        @Nullable Verdict verdict) {
+        @Nullable Verdict verdict,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean certain) {
 
     public LimitResult {
         scope = Frozen.list(scope);
     }
 
-    public static LimitResult of(Limit of, @Nullable Verdict verdict) {
+    public static LimitResult of(Limit of, @Nullable Verdict verdict, boolean certain) {
         return new LimitResult(
                 of.id(),
                 of.metric().label(),
@@ -47,17 +59,27 @@ public record LimitResult(
                 of.unit(),
                 of.safetyVerdict(),
                 of.period().text(),
-                verdict);
+                verdict,
+                certain);
     }
 
     public LimitResult with(@Nullable Verdict other) {
-        return new LimitResult(limit, metric, scope, comparison, bound, unit, safetyVerdict, period, other);
+        return new LimitResult(
+                limit,
+                metric,
+                scope,
+                comparison,
+                bound,
+                unit,
+                safetyVerdict,
+                period,
+                other,
+                certain && other == Verdict.MET);
     }
 
     /** Returns true for the objective of a fault that a run never injected. Only this record has its verdict. */
     public boolean isOfAbsentFault(List<FaultResult> faults) {
-        return limit.kind() != LimitForm.EXPECTATION
-                && faults.stream().noneMatch(each -> each.id().equals(limit.subject()));
+        return limit.isOfAbsentFault(faults);
     }
 
     /** Returns this record with the verdict that its expectation or its fault shows. */

@@ -272,6 +272,8 @@ public final class RunResultBuilder {
                 contention,
                 scaling,
                 baseline,
-                doubts, confirmation, limits.stream().map(each -> each.asIn(expectations, faults)).toList());
+                doubts,
+                confirmation,
+                limits.stream().map(each -> each.asIn(expectations, faults)).toList());
     }
 }

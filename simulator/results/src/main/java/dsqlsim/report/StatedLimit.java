@@ -41,6 +41,12 @@ public record StatedLimit(
         return new StatedLimit(LimitForm.EXPECTATION, text);
     }
 
+    /** Returns true for one half of the objective of a fault that a run never injected. */
+    public boolean isOfAbsentFault(List<FaultResult> faults) {
+        return (kind == LimitForm.RTO || kind == LimitForm.RPO)
+                && faults.stream().noneMatch(each -> each.id().equals(subject));
+    }
+
     /** Returns the verdict that a run has on this limit; null if the run did not judge it. */
     public @Nullable Verdict verdictIn(
             List<ExpectationResult> expectations, List<FaultResult> faults, List<WorkloadResult> workloads) {

@@ -108,8 +108,8 @@ public record StudySummary(
             List<WorkloadResult> workloads,
             List<ExpectationResult> expectations,
             List<SafetyResult> safety,
- List<LimitResult> limits,
- Map<String, Double> metrics) {
+            List<LimitResult> limits,
+            Map<String, Double> metrics) {
         Map<Verdict, RunReason> reasons = new LinkedHashMap<>();
         safety.stream()
                 .filter(each -> each.verdict() == SafetyVerdict.VIOLATED && !each.expected())
@@ -134,7 +134,9 @@ public record StudySummary(
             String outcome = each.verdict() == Verdict.UNKNOWN ? "could not be verified" : "is not met";
             reasons.putIfAbsent(each.verdict(), new RunReason("'" + each.text() + "' " + outcome));
         }
-        reasons.putIfAbsent(VerdictRules.ofAbsentFaults(limits, faults), new RunReason("the run ended before a fault began; raise 'duration'"));
+        reasons.putIfAbsent(
+                VerdictRules.ofAbsentFaults(limits, faults),
+                new RunReason("the run ended before a fault began; raise 'duration'"));
         Verdict verdict = VerdictRules.worst(reasons.keySet());
         long attempts = answered(workloads);
         RunReason why = verdict == null || verdict == Verdict.MET ? new RunReason(null) : reasons.get(verdict);
@@ -181,7 +183,8 @@ public record StudySummary(
 
     private static StudySummary ofOneRun(RunResult of, Extent downtime, Extent dataAtRisk, Double cost) {
         long seed = of.run().seed();
-        StudySummary one = of(seed, of.faults(), of.workloads(), of.expectations(), of.safety(), of.limits(), of.metrics());
+        StudySummary one =
+                of(seed, of.faults(), of.workloads(), of.expectations(), of.safety(), of.limits(), of.metrics());
         int runs = of.replications().count();
         RunStatus status = RunStatus.of(of);
         Extent down = max(downtime, one.downtime);

@@ -134,8 +134,7 @@ public record SweepResult(
 
         /** Returns true if a run ended before the downtime or data loss that a metric measures was final. */
         public boolean isLowerBound(String metric) {
-            return series().isOpen(metric)
-                    || (openLosses > 0 && MetricKey.hasKind(metric, MetricKind.DATA_LOSS));
+            return series().isOpen(metric) || (openLosses > 0 && MetricKey.hasKind(metric, MetricKind.DATA_LOSS));
         }
 
         /** The scalar of a name, or null. */

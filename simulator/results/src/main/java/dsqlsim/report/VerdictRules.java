@@ -64,7 +64,8 @@ public final class VerdictRules {
         return caveats.stream()
                 .filter(each -> each.effect() != CaveatEffect.NO_PASS || measured == Verdict.MET)
                 .min(Comparator.comparing(Caveat::effect))
-                .map(each -> new LimitVerdict(each.effect() == CaveatEffect.MISS ? Verdict.MISSED : Verdict.UNKNOWN, each))
+                .map(each ->
+                        new LimitVerdict(each.effect() == CaveatEffect.MISS ? Verdict.MISSED : Verdict.UNKNOWN, each))
                 .orElse(new LimitVerdict(measured, null));
     }
 
@@ -199,17 +200,23 @@ public final class VerdictRules {
             List<WorkloadResult> workloads,
             List<LimitResult> limits) {
         return runVerdict(
-                safety.stream().anyMatch(VerdictRules::isFailure),
-                listed(expectations, faults, workloads, limits));
+                safety.stream().anyMatch(VerdictRules::isFailure), listed(expectations, faults, workloads, limits));
     }
 
-    private static Verdict listed(List<ExpectationResult> expectations, List<FaultResult> faults, List<WorkloadResult> workloads, List<LimitResult> limits) {
+    private static Verdict listed(
+            List<ExpectationResult> expectations,
+            List<FaultResult> faults,
+            List<WorkloadResult> workloads,
+            List<LimitResult> limits) {
         return worst(worst(expectations(expectations), objectives(faults, workloads)), ofAbsentFaults(limits, faults));
     }
 
     /** Combines the objectives of the faults that a run never injected. */
     static Verdict ofAbsentFaults(List<LimitResult> limits, List<FaultResult> faults) {
-        return worst(limits.stream().filter(each -> each.isOfAbsentFault(faults)).map(LimitResult::verdict).toList());
+        return worst(limits.stream()
+                .filter(each -> each.isOfAbsentFault(faults))
+                .map(LimitResult::verdict)
+                .toList());
     }
 
     static RunVerdict runVerdict(boolean violated, Verdict verdict) {
@@ -259,7 +266,9 @@ public final class VerdictRules {
 
     /** Returns an architecture's verdict in a study. Unless a fault hit it in some run, meeting an objective proves nothing. */
     public static Verdict ifTested(Verdict verdict, boolean tested) {
-        return tested || verdict == null ? verdict : weigh(verdict, List.of(Caveat.noPass(null))).verdict();
+        return tested || verdict == null
+                ? verdict
+                : weigh(verdict, List.of(Caveat.noPass(null))).verdict();
     }
 
     /**

@@ -67,8 +67,11 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
     public static List<String> inputs(List<String> metrics) {
         List<String> all = new ArrayList<>(metrics);
         for (String metric : metrics) {
-            MetricKey.parse(metric).filter(key -> key.statistic() != null).ifPresent(key -> Stream.of(TimeStatistic.values()).forEach(each -> all.add(key.named(key.name(), each).text())));
-all.add(throughputOf(metric));
+            MetricKey.parse(metric)
+                    .filter(key -> key.statistic() != null)
+                    .ifPresent(key -> Stream.of(TimeStatistic.values())
+                            .forEach(each -> all.add(key.named(key.name(), each).text())));
+            all.add(throughputOf(metric));
         }
         return all;
     }
@@ -89,7 +92,11 @@ all.add(throughputOf(metric));
 
     private boolean rises(String name) {
         // The requests that an open outage stalls never finish, so the tail of a latency lacks them.
-        boolean tail = MetricKey.parse(name).filter(key -> key.statistic() != null && key.statistic() != TimeStatistic.P50 && key.period().isWhole()).isPresent();
+        boolean tail = MetricKey.parse(name)
+                .filter(key -> key.statistic() != null
+                        && key.statistic() != TimeStatistic.P50
+                        && key.period().isWhole())
+                .isPresent();
         if (tail && mean(open(a.scalar("rto"))) == 1 && !b.isOpen("rto")) {
             return false;
         }
@@ -174,15 +181,18 @@ all.add(throughputOf(metric));
 
     /** Returns the series of the timeline that shows a metric's noise; null for a metric of single events, and for one of a later version. */
     private static @Nullable String seriesOf(String metric) {
-        return MetricKey.parse(metric).map(key -> switch (key.kind()) {
-            case LATENCY, INTERNAL_WAIT -> BatchMeans.LATENCY;
-            case ABORTS -> key.name() == MetricName.RETRY_AMPLIFICATION ? BatchMeans.UNSUCCESSFUL : Series.ABORTED;
-            case ANOMALIES -> key.name() == MetricName.CONFLICTS ? Series.ABORTED : null;
-            case AVAILABILITY -> BatchMeans.UNSERVED;
-            case UNCERTAIN_COMMITS -> key.name() == MetricName.UNKNOWN ? BatchMeans.UNSUCCESSFUL : null;
-            case THROUGHPUT, COST -> key.name() == MetricName.CACHE_HIT_RATIO ? null : Series.COMMITTED;
-            case DOWNTIME, RECOVERY_STEP, DATA_LOSS, CLUSTER_SIZE, EVENTS, SAFETY -> null;
-        }).orElse(null);
+        return MetricKey.parse(metric)
+                .map(key -> switch (key.kind()) {
+                    case LATENCY, INTERNAL_WAIT -> BatchMeans.LATENCY;
+                    case ABORTS ->
+                        key.name() == MetricName.RETRY_AMPLIFICATION ? BatchMeans.UNSUCCESSFUL : Series.ABORTED;
+                    case ANOMALIES -> key.name() == MetricName.CONFLICTS ? Series.ABORTED : null;
+                    case AVAILABILITY -> BatchMeans.UNSERVED;
+                    case UNCERTAIN_COMMITS -> key.name() == MetricName.UNKNOWN ? BatchMeans.UNSUCCESSFUL : null;
+                    case THROUGHPUT, COST -> key.name() == MetricName.CACHE_HIT_RATIO ? null : Series.COMMITTED;
+                    case DOWNTIME, RECOVERY_STEP, DATA_LOSS, CLUSTER_SIZE, EVENTS, SAFETY -> null;
+                })
+                .orElse(null);
     }
 
     private boolean exceedsNoise(String name) {
@@ -249,8 +259,13 @@ all.add(throughputOf(metric));
             return risesByUnit(name, cluster);
         }
         return switch (key.kind()) {
-            case LATENCY, INTERNAL_WAIT -> a.scalar(key.named(key.name(), TimeStatistic.MAX).text()) != null
-                    && latencyRises(key.name().label(), key.statistic().label(), key.text().substring(key.label().length()), cluster);
+            case LATENCY, INTERNAL_WAIT ->
+                a.scalar(key.named(key.name(), TimeStatistic.MAX).text()) != null
+                        && latencyRises(
+                                key.name().label(),
+                                key.statistic().label(),
+                                key.text().substring(key.label().length()),
+                                cluster);
             case SAFETY, CLUSTER_SIZE -> true;
             case COST -> countRises(sample, sample * high / Math.max(low, 0.01), 0);
             case DATA_LOSS -> lossRises(key.name(), name, low, high);
@@ -270,7 +285,8 @@ all.add(throughputOf(metric));
         return isFirstLoss(name)
                 || (metric == MetricName.RPO
                         ? high > a.mean(risk) && timeRises(a.mean(risk), high)
-                        : (a.mean("rpo") > UNNOTICED_SECONDS || exceedsError("rpo", 1)) && countRises(low, high, drift));
+                        : (a.mean("rpo") > UNNOTICED_SECONDS || exceedsError("rpo", 1))
+                                && countRises(low, high, drift));
     }
 
     /** Turns a share or a rate into the count of requests behind it. */
@@ -280,12 +296,11 @@ all.add(throughputOf(metric));
         double sample = sample(name) / cluster;
         return switch (metric) {
             case AVAILABILITY -> {
-// The sample includes aborts, and lacks the transactions that failed.
+                // The sample includes aborts, and lacks the transactions that failed.
                 double offered = sample * (1 - a.mean("abort-rate")) / Math.max(low, 0.01);
                 yield countRises((1 - high) * offered, (1 - low) * offered, 2 * drift);
             }
-            case AVAILABILITY_TIME, CACHE_HIT_RATIO ->
-                countRises((1 - high) * sample, (1 - low) * sample, 2 * drift);
+            case AVAILABILITY_TIME, CACHE_HIT_RATIO -> countRises((1 - high) * sample, (1 - low) * sample, 2 * drift);
             case ABORT_RATE, STALE_READ_RATE, VERSIONS_BEHIND -> countRises(low * sample, high * sample, drift);
             case RETRY_AMPLIFICATION ->
                 countRises((low - 1) * sample / retries(), (high - 1) * sample / retries(), drift);

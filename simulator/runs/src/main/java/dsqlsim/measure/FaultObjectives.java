@@ -88,7 +88,6 @@ record FaultObjectives(MeasurePlan plan, List<ObjectiveTarget> objectives) {
                 .orElse(null);
     }
 
-
     /** Commits that are only unavailable may return, so they prove nothing if the run ended at the start of a recovery. */
     private static MeasuredRange rpo(FaultRecovery recovery, Loss loss) {
         boolean open = loss.damage() == Damage.NONE ? recovery.endedEarly() : loss.damage() == Damage.RESTORING;

@@ -62,8 +62,11 @@ final class ClientMetrics {
                                 tally -> (double) (tally.count(Outcome.ABORTED_OCC_DATA)
                                         + tally.count(Outcome.ABORTED_OCC_CATALOG)))
                         .compared("conflicts aborted", Topic.CONFLICTS),
-                of(MetricName.ABORTED_DEADLOCK, Unit.COUNT, "attempts aborted to resolve a deadlock (SQLSTATE 40P01)", tally ->
-                                (double) tally.count(Outcome.ABORTED_DEADLOCK))
+                of(
+                                MetricName.ABORTED_DEADLOCK,
+                                Unit.COUNT,
+                                "attempts aborted to resolve a deadlock (SQLSTATE 40P01)",
+                                tally -> (double) tally.count(Outcome.ABORTED_DEADLOCK))
                         .compared("deadlocks", Topic.CONFLICTS),
                 of(MetricName.RETRY_AMPLIFICATION, Unit.RATIO, "attempts / transactions", Tally::retryAmplification),
                 Metric.of(
@@ -72,7 +75,8 @@ final class ClientMetrics {
                                 "successful transactions per second",
                                 part -> part.recorder.clients.throughput(part.clients(), part.phase))
                         .by(Argument.REGION_OR_WORKLOAD),
-                of(MetricName.GAVE_UP, Unit.COUNT, "transactions that failed after all retries", tally -> (double) tally.gaveUp)
+                of(MetricName.GAVE_UP, Unit.COUNT, "transactions that failed after all retries", tally ->
+                                (double) tally.gaveUp)
                         .bounded(part -> withHangingRequests(part, part.tally().gaveUp))
                         .compared("failed transactions", Topic.FAILURES),
                 of(
@@ -165,11 +169,15 @@ final class ClientMetrics {
     }
 
     /** The metrics of a series of times, one for each of its statistics. */
-    static List<Metric> statistics(MetricName name, String description, Function<RunPart, Latency> series, Argument... arguments) {
+    static List<Metric> statistics(
+            MetricName name, String description, Function<RunPart, Latency> series, Argument... arguments) {
         List<Metric> all = new ArrayList<>();
         for (TimeStatistic each : TimeStatistic.values()) {
             String statistic = each.label();
-            Metric metric = Metric.ofTimes(MetricKey.of(name, each), description + ", " + statistic, part -> series.apply(part).statistic(statistic, part.measures.tail))
+            Metric metric = Metric.ofTimes(
+                            MetricKey.of(name, each),
+                            description + ", " + statistic,
+                            part -> series.apply(part).statistic(statistic, part.measures.tail))
                     .bounded(part -> withOpenWaits(series.apply(part), statistic, part.measures.tail))
                     .sampled((part, limit) -> BadSamples.ofPercentile(part, series.apply(part), statistic, limit))
                     .by(arguments);

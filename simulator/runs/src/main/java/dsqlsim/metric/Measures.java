@@ -109,7 +109,11 @@ public final class Measures {
                 : metric.restriction() != Restriction.NONE && recorder.phases.find(phase) >= 0;
         boolean known = arguments.size() <= metric.arguments().size()
                 && (arguments.isEmpty() ? !metric.needsArgument() : subjects.contains(arguments.get(0)));
-        return known && (hasPhase || key.period().isWhole()) && whyUnobserved(key).isEmpty() ? value(key) : null;
+        return known
+                        && (hasPhase || key.period().isWhole())
+                        && whyUnobserved(key).isEmpty()
+                ? value(key)
+                : null;
     }
 
     /** Returns the two ends of the 95 % interval of an abort rate; empty without a sample. */

@@ -158,7 +158,8 @@ public final class Metric {
     /** How it is written with all its arguments, such as {@code rto(region, operation)}. */
     public String usage() {
         if (arguments.isEmpty()) {
-            return name(); }
+            return name();
+        }
         StringBuilder text = new StringBuilder(name()).append('(');
         for (int i = 0; i < arguments.size(); i++) {
             String word = arguments.get(i).name().toLowerCase(Locale.ROOT);

@@ -87,7 +87,11 @@ final class RecoveryMetrics {
                     .by(Argument.EVENT)
                     .restrictedTo(Restriction.FAULTS)
                     .neutral(),
-            Metric.of(MetricName.EVENTS, Unit.COUNT, "number of events of a type", part -> events(part, part.argument(0)))
+            Metric.of(
+                            MetricName.EVENTS,
+                            Unit.COUNT,
+                            "number of events of a type",
+                            part -> events(part, part.argument(0)))
                     .bounded(part -> part.recorder.marks.isTruncated(part.argument(0))
                             ? MeasuredRange.atLeast(events(part, part.argument(0)))
                             : null)
@@ -163,7 +167,10 @@ final class RecoveryMetrics {
             FaultRecovery judged = recovery(part, fault).against(limitNanos, asked(part, ofClients));
             // New connections alone have no objective, so they keep their measured range.
             if (!judged.clients().isEmpty() && !"connect".equals(part.argument(1))) {
-                all.add(new JudgedDowntime(judged.range(part.recorder.audit.loss(fault)), judged.unknown(), judged.questions().expectationDoubt()));
+                all.add(new JudgedDowntime(
+                        judged.range(part.recorder.audit.loss(fault)),
+                        judged.unknown(),
+                        judged.questions().expectationDoubt()));
             }
         }
         return all;

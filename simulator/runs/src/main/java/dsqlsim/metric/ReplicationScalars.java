@@ -79,7 +79,8 @@ public final class ReplicationScalars {
         if (n == 0) {
             return new Scalar(name, unit, 0, never, null, null, null, null, null, null, null, null, none, values);
         }
-        boolean noAborts = MetricKey.hasKind(name, MetricKind.ABORTS) && sorted[n - 1] == 0; // Their spread says nothing of the error.
+        boolean noAborts = MetricKey.hasKind(name, MetricKind.ABORTS)
+                && sorted[n - 1] == 0; // Their spread says nothing of the error.
         return new Scalar(
                 name,
                 unit,

@@ -74,7 +74,7 @@ public final class Scalars {
     /** How long events took that came; how many there were is only asked by expectations. */
     private void event(Metric metric, String event) {
         MetricKey key = metric.key().about(List.of(event));
-Double value = metric.unit() == Unit.DURATION ? measures.value(key) : null;
+        Double value = metric.unit() == Unit.DURATION ? measures.value(key) : null;
         if (value != null && !value.isInfinite()) {
             values.put(key.text(), value);
         }
@@ -83,7 +83,7 @@ Double value = metric.unit() == Unit.DURATION ? measures.value(key) : null;
     /** A number without a sample is none. */
     private void put(Metric metric, List<String> arguments, MetricPeriod phase) {
         MetricKey key = metric.key().about(arguments).in(phase);
-Double value = measures.value(key);
+        Double value = measures.value(key);
         if (value != null) {
             values.put(key.text(), value.isInfinite() ? null : value);
         }

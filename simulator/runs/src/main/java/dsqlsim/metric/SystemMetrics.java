@@ -44,7 +44,11 @@ final class SystemMetrics {
         all.add(reads(MetricName.STALE_READS, Unit.COUNT, "reads that missed an earlier acknowledged commit", found ->
                         (double) anomalies(found, "stale-read"))
                 .compared("stale reads", Topic.ANOMALIES));
-        all.add(reads(MetricName.STALE_READ_RATE, Unit.SHARE, "stale reads / all reads", found -> perRead(found, "stale-read")));
+        all.add(reads(
+                MetricName.STALE_READ_RATE,
+                Unit.SHARE,
+                "stale reads / all reads",
+                found -> perRead(found, "stale-read")));
         all.add(reads(
                 MetricName.VERSIONS_BEHIND,
                 Unit.RATIO,
@@ -63,7 +67,8 @@ final class SystemMetrics {
         all.addAll(waits(
                 WaitKind.COMMIT, "time that a durable commit waits until its timestamp is in the past on every clock"));
         all.addAll(scaling());
-        all.add(Metric.of(MetricName.COST, Unit.MONEY, "estimated monthly cost at this load", part -> part.measures.cost)
+        all.add(Metric.of(
+                        MetricName.COST, Unit.MONEY, "estimated monthly cost at this load", part -> part.measures.cost)
                 .restrictedTo(Restriction.NONE)
                 .neutral()
                 .compared("monthly cost", Topic.COST));
@@ -99,7 +104,8 @@ final class SystemMetrics {
                         .restrictedTo(Restriction.FAULTS));
     }
 
-    private static Metric growth(MetricName name, Unit unit, String description, ToDoubleFunction<ClusterGrowth> value) {
+    private static Metric growth(
+            MetricName name, Unit unit, String description, ToDoubleFunction<ClusterGrowth> value) {
         Function<RunPart, Double> ofRun =
                 part -> part.recorder.growth() == null ? null : (Double) value.applyAsDouble(part.recorder.growth());
         return Metric.of(name, unit, description, ofRun).restrictedTo(Restriction.NONE);

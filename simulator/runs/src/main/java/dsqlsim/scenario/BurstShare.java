@@ -22,7 +22,6 @@ final class BurstShare {
     /** A pool keeps this multiple of its need. Its backlog then at most doubles an outage. */
     private static final double HEADROOM = 2;
 
-
     /** Above this share of conflicting transactions, retries use the spare connections. */
     private static final double CONTENDED_SHARE = 0.1;
 
@@ -44,8 +43,7 @@ final class BurstShare {
         stallNanos = (double) (settings.nanos("membership.detect") + settings.nanos("membership.heartbeat"))
                 + settings.distribution("membership.vote-time").mean();
         partitioned = scenario.faults().stream().anyMatch(each -> each.action() instanceof Partition);
-        needsSpare = FaultTrait.NEEDS_SPARE_CONNECTIONS.holdsForAny(scenario.faults())
-                ;
+        needsSpare = FaultTrait.NEEDS_SPARE_CONNECTIONS.holdsForAny(scenario.faults());
     }
 
     /** Returns the size of a pool. {@code all} is the share of the workloads of its endpoints, including its own. */
@@ -122,9 +120,7 @@ final class BurstShare {
                 && workload.arrivals() instanceof ArrivalsSpec.OpenLoop
                 && openings(workload) > 0
                 && !needsSpare;
-        double least = 10
-                * Math.ceil(HEADROOM * workload.client().poolOrigin().needed() / 10);
+        double least = 10 * Math.ceil(HEADROOM * workload.client().poolOrigin().needed() / 10);
         return cuttable ? Math.min(filled(workload), Math.max(LEAST, least)) : filled(workload);
     }
-
 }

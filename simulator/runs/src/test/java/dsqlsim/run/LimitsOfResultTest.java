@@ -42,7 +42,13 @@ class LimitsOfResultTest {
                 expect: [latency.commit.p99(app) < 1ms during before, safety(durability) == ok]
                 """)));
         assertThat(result.limits())
-                .extracting(LimitResult::metric, LimitResult::scope, LimitResult::comparison, LimitResult::bound, LimitResult::period, LimitResult::verdict)
+                .extracting(
+                        LimitResult::metric,
+                        LimitResult::scope,
+                        LimitResult::comparison,
+                        LimitResult::bound,
+                        LimitResult::period,
+                        LimitResult::verdict)
                 .containsExactly(
                         tuple("rto", List.of(), "<=", 50.0, "stall", Verdict.MET),
                         tuple("data-at-risk", List.of(), "<=", 0.0, "stall", Verdict.MET),
@@ -59,7 +65,8 @@ class LimitsOfResultTest {
         assertThat(result.faults()).isEmpty();
         assertThat(result.verdictOn(new StatedLimit(LimitForm.RTO, "dice"))).isEqualTo(Verdict.UNKNOWN);
         assertThat(VerdictRules.verdict(result)).isEqualTo(Verdict.UNKNOWN);
-        assertThat(StudySummary.of(result, List.of(), null, null, null).status()).isEqualTo(RunStatus.UNKNOWN);
+        assertThat(StudySummary.of(result, List.of(), null, null, null).status())
+                .isEqualTo(RunStatus.UNKNOWN);
     }
 
     @Test
@@ -84,8 +91,13 @@ class LimitsOfResultTest {
     void everyMetricHasOneKeyThatPrintsBack() throws Exception {
         RunResult result = run("faults: [{at: 10s, for: 2s, pause: {role: writer}}, {at: 30s, crash: {role: writer}}]");
         assertThat(result.metrics().keySet())
-                .allSatisfy(name -> assertThat(MetricKey.parse(name).map(MetricKey::text)).contains(name));
-        assertThat(MetricName.values()).allSatisfy(name -> assertThat(MetricCatalog.of(MetricKey.of(name, name.hasStatistics() ? TimeStatistic.P99 : null))).as(name.label()).isNotNull());
+                .allSatisfy(name ->
+                        assertThat(MetricKey.parse(name).map(MetricKey::text)).contains(name));
+        assertThat(MetricName.values())
+                .allSatisfy(name -> assertThat(
+                                MetricCatalog.of(MetricKey.of(name, name.hasStatistics() ? TimeStatistic.P99 : null)))
+                        .as(name.label())
+                        .isNotNull());
         assertThat(MetricKey.parse("rows-of-a-later-version(app) during cut")).isEmpty();
     }
 

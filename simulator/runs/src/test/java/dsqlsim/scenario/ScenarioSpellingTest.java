@@ -240,8 +240,7 @@ class ScenarioSpellingTest {
                         scenario.settings().text("membership.eviction"),
                         scenario.settings().number("aurora-global.bandwidth"),
                         scenario.expectations().stream()
-                                .map(each -> List.of(
-                                        each.metric(), each.comparator(), each.bound()))
+                                .map(each -> List.of(each.metric(), each.comparator(), each.bound()))
                                 .toList())
                 .toString();
     }

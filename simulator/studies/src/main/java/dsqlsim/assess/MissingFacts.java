@@ -65,7 +65,8 @@ public record MissingFacts(Scenario scenario) {
     public List<String> withoutRun() {
         List<String> facts = new ArrayList<>();
         KnownDoubts.of(scenario).stream()
-                .filter(each -> Stream.of(MetricKind.values()).filter(each::concerns).anyMatch(this::limits))
+                .filter(each ->
+                        Stream.of(MetricKind.values()).filter(each::concerns).anyMatch(this::limits))
                 .forEach(each -> facts.add(each.text()));
         boolean writes = scenario.workloads().stream()
                 .flatMap(each -> each.transactions().stream())
@@ -128,8 +129,7 @@ public record MissingFacts(Scenario scenario) {
         boolean expected = !faults.isEmpty()
                 && scenario.expectations().stream()
                         .filter(each -> each.kind() == MetricKind.DOWNTIME)
-                        .anyMatch(each ->
-                                each.bound() < seconds && each.isUpperBound());
+                        .anyMatch(each -> each.bound() < seconds && each.isUpperBound());
         return !hasLimits()
                 || expected
                 || Stream.concat(ofTypes, ofRows).anyMatch(nanos -> nanos >= 0 && nanos / 1e9 < seconds);
@@ -173,8 +173,8 @@ public record MissingFacts(Scenario scenario) {
         }
         return normalOperation()
                 .map(each -> CostRange.of(each.leastCost(), each.cost()))
-                .filter(range -> limits.stream()
-                        .anyMatch(each -> each.holds(range.least()) != each.holds(range.most())))
+                .filter(range ->
+                        limits.stream().anyMatch(each -> each.holds(range.least()) != each.holds(range.most())))
                 .map(range -> Doubt.text(
                         "The size of the instances decides a limit on the cost, which is about " + range.text(),
                         "add 'engine.capacity: VCPUS' under 'settings'"));

@@ -4,6 +4,7 @@ import dsqlsim.compare.DesignComparison.Depth;
 import dsqlsim.compare.DesignRun.Task;
 import dsqlsim.evidence.RunRequest;
 import dsqlsim.refit.Port;
+import dsqlsim.run.estimate.ShortCopy;
 import dsqlsim.run.estimate.ShortRun;
 import dsqlsim.run.scale.ScaleModel;
 import dsqlsim.scenario.Scenario;
@@ -93,7 +94,7 @@ final class RunPlanner {
                 || !strike.notes().isEmpty();
         boolean shorten = depth != Depth.FULL
                 && !(depth == Depth.WORST_IN_FULL && shown)
-                && strike.scenario().expectations().stream().allMatch(ComparedExpectations::holdsWhenShortened);
+                && strike.scenario().expectations().stream().allMatch(ShortCopy::keeps);
         RunRequest request = RunRequest.report(model);
         return new Task(fit, strike, shorten ? request : request.whole());
     }

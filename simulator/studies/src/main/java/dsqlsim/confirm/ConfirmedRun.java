@@ -19,27 +19,22 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.sensitivity.CauseReplay;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.DoubleConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the stated runs of a scenario their confirmed verdict. {@code run}, the Java API and the web UI all use it.
  *
  * @param adaptation repeats the changes that were made to the scenario after it was read, as for {@link CauseReplay}
- * @param progress receives the finished share of the further runs; may be null
+ * @param progress counts the runs
  */
 public record ConfirmedRun(
-        Scenario scenario,
-        Function<Scenario, Optional<Scenario>> adaptation,
-        Tasks tasks,
-        @Nullable DoubleConsumer progress) {
+        Scenario scenario, Function<Scenario, Optional<Scenario>> adaptation, Tasks tasks, SeedProgress progress) {
 
     /** The share test ends within this many runs, so the limits of later stated runs need not be kept. */
     public static final int RUNS_READ = 200;
 
-    /** Returns the series in which the stated runs must be made, so that they leave chance to this class. */
+    /** Returns the series in which the stated runs must be made, so that they leave chance and their random faults to this class. */
     public static SeedSeries series(Scenario scenario, SeedSeries stated) {
         return scenario.oneRun() ? stated : stated.confirming();
     }
@@ -56,7 +51,7 @@ public record ConfirmedRun(
      */
     public RunResult confirm(RunResult stated, List<RunLimits> limits, Predicate<StatedLimit> asked)
             throws InterruptedException {
-        if (limits.isEmpty() || scenario.precision() != null) {
+        if (limits.isEmpty()) {
             return stated;
         }
         SeedTest test = new SeedTest(scenario, stated.run().seed(), limits, asked);
@@ -64,10 +59,9 @@ public record ConfirmedRun(
             return stated;
         }
         if (!passes(stated, asked)) {
-            RunResult judged = new ConfirmedVerdicts(test.byDoubts()).in(stated);
-            return withTolerance(judged, limits, asked);
+            return withTolerance(stated, limits, asked);
         }
-        if (scenario.repeat() >= Confirmation.ENOUGH_RUNS) {
+        if (limits.size() >= Confirmation.ENOUGH_RUNS) {
             return stated;
         }
         Confirmation found = test.run(SeedTest.budget(scenario), tasks, progress);
@@ -107,7 +101,8 @@ public record ConfirmedRun(
                 .allMatch(each -> limits.getFirst()
                         .of(StatedLimit.expectation(each.text()))
                         .isPresent());
-        if (scenario.repeat() == 1
+        if (limits.size() == 1
+                || scenario.precision() != null
                 || !onlyLimitsFail
                 || VerdictRules.isViolated(stated)
                 || VerdictRules.verdict(stated) != Verdict.MISSED) {
@@ -123,8 +118,8 @@ public record ConfirmedRun(
     /** Repeats the worst run of a confirmation, and tests its cause. */
     public RunResult worstRun(long firstSeed, WorstSeed run) {
         Scenario once = run.duration() == null ? scenario : scenario.lasting(run.duration() * 1_000_000_000L);
-        RunResult result =
-                FurtherRun.simulate(once, firstSeed, run.seed(), true).result();
+        RunResult result = FurtherRun.simulate(once, run.seed(), FurtherRun.options(firstSeed, true))
+                .result();
         return CauseReplay.test(result, once, adaptation, tasks);
     }
 }

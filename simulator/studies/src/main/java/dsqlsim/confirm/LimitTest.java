@@ -6,16 +6,16 @@ import dsqlsim.evidence.ShareTest.RunSample;
 import dsqlsim.report.Confirmation;
 import dsqlsim.report.Confirmation.ConfirmedLimit;
 import dsqlsim.report.Confirmation.LimitBasis;
-import dsqlsim.report.RunDoubt;
 import dsqlsim.report.StatedLimit;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.conclude.RunLimits.LimitFigure;
 import dsqlsim.run.conclude.RunLimits.LimitReading;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Judges one limit on its readings in the order of their runs. {@link ShareTest} decides, unless the figure is steady. */
@@ -73,9 +73,9 @@ final class LimitTest {
                 null);
     }
 
-    /** Returns true if the pass needs evidence from other seeds. A clear limit needs it only after a run has missed it. */
+    /** Returns true if the pass needs evidence from other seeds. A certain limit needs it only after a run has missed it. */
     boolean needsEvidence() {
-        return !readings.subList(0, statedRuns).stream().allMatch(each -> each.clear() || each.verdict() == null)
+        return !readings.subList(0, statedRuns).stream().allMatch(each -> each.certain() || each.verdict() == null)
                 || count(Verdict.MISSED) > 0;
     }
 
@@ -99,15 +99,13 @@ final class LimitTest {
         return (int) readings.stream().filter(each -> each.verdict() == verdict).count();
     }
 
-    /** Returns the index of the run that has a verdict by the widest margin; empty if no run has it. */
-    Optional<Integer> worstRun(Verdict verdict) {
-        Integer worst = null;
-        for (int i = 0; i < readings.size(); i++) {
-            if (readings.get(i).verdict() == verdict && (worst == null || harm(i) > harm(worst))) {
-                worst = i;
-            }
-        }
-        return Optional.ofNullable(worst);
+    /** Returns the indexes of the runs that have a verdict, the one with the greatest harm first. */
+    List<Integer> worstRuns(Verdict verdict) {
+        return IntStream.range(0, readings.size())
+                .filter(i -> readings.get(i).verdict() == verdict)
+                .boxed()
+                .sorted(Comparator.comparingDouble(i -> -harm(i)))
+                .toList();
     }
 
     private double harm(int run) {
@@ -115,34 +113,20 @@ final class LimitTest {
         return figure == null ? 0 : figure.harm();
     }
 
-    /** Returns the verdict on the runs so far. {@code runSeconds} is the simulated time of one run. */
-    ConfirmedLimit result(double runSeconds) {
-        if (isPooled()) {
-            return result(pool.finalVerdict(), LimitBasis.POOLED, pool.result(runSeconds), null);
-        }
-        if (share.verdict() != null) {
-            return result(share.verdict(), LimitBasis.SHARE, null, null);
-        }
-        if (count(Verdict.MISSED) + count(Verdict.UNKNOWN) > 0) {
-            return result(Verdict.UNKNOWN, LimitBasis.BUDGET, null, null);
-        }
-        return readings.size() >= Confirmation.ENOUGH_RUNS
-                ? result(Verdict.MET, LimitBasis.BUDGET, null, null)
-                : byDoubts();
-    }
-
-    /** Returns the verdict that the doubts about chance give on the stated runs. */
-    ConfirmedLimit byDoubts() {
-        RunDoubt doubt = readings.stream()
-                .map(LimitReading::chance)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(null);
-        return result(doubt == null ? Verdict.MET : Verdict.UNKNOWN, LimitBasis.BUDGET, null, doubt);
-    }
-
-    private ConfirmedLimit result(
-            Verdict verdict, LimitBasis basis, Confirmation.@Nullable PooledShare pooled, @Nullable RunDoubt doubt) {
+    /**
+     * Returns the verdict on the runs so far. It is unknown if they have not decided.
+     *
+     * @param runSeconds the simulated time of one run
+     * @param decidingBudget the budget with which the missing runs would fit
+     * @param estimated true if the further runs are estimates
+     */
+    ConfirmedLimit result(double runSeconds, long decidingBudget, boolean estimated) {
+        // The requests of a few runs can show a miss. With enough runs, a longer duration decides sooner than more of
+        // them.
+        boolean pooled =
+                isPooled() && (readings.size() >= Confirmation.ENOUGH_RUNS || pool.finalVerdict() == Verdict.MISSED);
+        Verdict verdict = pooled ? pool.finalVerdict() : isPooled() ? null : share.verdict();
+        LimitBasis basis = pooled ? LimitBasis.POOLED : verdict == null ? LimitBasis.BUDGET : LimitBasis.SHARE;
         List<LimitFigure> figures = readings.stream()
                 .map(LimitReading::figure)
                 .filter(each -> each != null && each.value() != null)
@@ -151,7 +135,7 @@ final class LimitTest {
         boolean none = values.isEmpty();
         return new ConfirmedLimit(
                 limit,
-                verdict,
+                Objects.requireNonNullElse(verdict, Verdict.UNKNOWN),
                 basis,
                 readings.size(),
                 count(Verdict.MISSED),
@@ -159,7 +143,9 @@ final class LimitTest {
                 none ? null : figures.getFirst().unit(),
                 none ? null : Collections.min(values),
                 none ? null : Collections.max(values),
-                pooled,
-                doubt);
+                pooled ? pool.result(runSeconds) : null,
+                null,
+                estimated,
+                verdict == null ? (Long) decidingBudget : null);
     }
 }

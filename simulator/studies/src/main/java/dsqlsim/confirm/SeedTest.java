@@ -4,23 +4,20 @@ import dsqlsim.evidence.DuplicateBan;
 import dsqlsim.evidence.ShareTest;
 import dsqlsim.parallel.Tasks;
 import dsqlsim.report.Confirmation;
-import dsqlsim.report.Confirmation.ConfirmedLimit;
 import dsqlsim.report.Confirmation.WorstSeed;
 import dsqlsim.report.StatedLimit;
 import dsqlsim.report.Verdict;
-import dsqlsim.report.VerdictRules;
 import dsqlsim.run.conclude.RunLimits;
 import dsqlsim.run.conclude.RunLimits.LimitReading;
-import dsqlsim.run.play.Experiment;
 import dsqlsim.scenario.Scenario;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.DoubleConsumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
-/** Adds runs to the stated runs of a scenario until each limit is decided, or a budget ends. The number of threads has no effect. */
+/** Adds runs to the stated runs of a scenario until each limit is decided, or a budget ends. It uses the cheapest form that it can trust. */
 public final class SeedTest {
     /** The parameter that holds the events that further runs may use. */
     public static final String BUDGET = "measure.confirm-budget";
@@ -28,13 +25,16 @@ public final class SeedTest {
     /** A lower {@code measure.pass-share} gives a study a first look. It must not let one seed pass a run. */
     private static final double LEAST_SHARE = 0.95;
 
+    /** The misses of copies are discarded if none of this many recurs in the real system. */
+    private static final int REPEATED_MISSES = 3;
+
     private final Scenario scenario;
     private final long seed;
     private final double required;
-    private final int statedRuns;
-    private final List<FurtherRun> runs = new ArrayList<>();
-    private final List<LimitTest> tests = new ArrayList<>();
-    private long spentEvents;
+    private final List<RunLimits> stated;
+    private final Predicate<StatedLimit> asked;
+    private final List<SeedSample> samples = new ArrayList<>();
+    private long eventsOfRepeats;
 
     /**
      * Prepares the test.
@@ -46,113 +46,102 @@ public final class SeedTest {
         this.scenario = scenario;
         this.seed = seed;
         this.required = Math.max(LEAST_SHARE, ShareTest.required(scenario.settings()));
-        this.statedRuns = stated.size();
-        stated.forEach(each -> runs.add(new FurtherRun(each, null)));
-        List<StatedLimit> bans = new DuplicateBan(scenario).limits();
-        stated.getFirst().readings().stream()
-                .map(LimitReading::limit)
-                .filter(asked)
-                .distinct()
-                .forEach(limit -> tests.add(new LimitTest(
-                        stated.stream().map(run -> reading(run, limit)).toList(), required, bans.contains(limit))));
+        this.stated = stated;
+        this.asked = asked;
     }
 
-    /** Returns the events that the further runs of a command may use. */
+    /** Returns the events that the further runs of one scenario may use. */
     public static long budget(Scenario scenario) {
         return (long) scenario.settings().number(BUDGET);
     }
 
-    private LimitReading reading(RunLimits run, StatedLimit limit) {
-        return FurtherRun.reading(run, limit, runs.getFirst().limits());
-    }
-
-    /** Returns true if the stated runs meet every limit on harm clearly. */
-    public static boolean isClear(List<RunLimits> stated) {
+    /** Returns true if no seed can miss a limit that the stated runs meet. */
+    public static boolean isCertain(List<RunLimits> stated) {
         return stated.stream()
                 .flatMap(each -> each.readings().stream())
-                .allMatch(each -> each.clear() && each.verdict() == Verdict.MET);
+                .allMatch(each -> each.certain() && each.verdict() == Verdict.MET);
+    }
+
+    /** Returns new tests of the limits that need evidence. The coverage counts whenever runs are made, because it includes other seeds' operations. */
+    private List<LimitTest> tests() {
+        List<StatedLimit> bans = new DuplicateBan(scenario).limits();
+        return stated.getFirst().readings().stream()
+                .map(LimitReading::limit)
+                .filter(asked)
+                .distinct()
+                .map(limit -> new LimitTest(
+                        stated.stream()
+                                .map(run -> FurtherRun.reading(run, limit, stated.getFirst()))
+                                .toList(),
+                        required,
+                        bans.contains(limit)))
+                .filter(each -> each.needsEvidence() || each.limit().equals(StatedLimit.COVERAGE))
+                .toList();
     }
 
     /** Returns true if a limit that is asked for needs further evidence. */
     public boolean isNeeded() {
-        return !tested().isEmpty();
+        return tests().stream().anyMatch(LimitTest::needsEvidence);
     }
 
-    private List<LimitTest> tested() {
-        return tests.stream().filter(LimitTest::needsEvidence).toList();
-    }
-
-    /** Returns the events of the further runs so far. */
+    /** Returns the events of the further runs so far, including the discarded ones. */
     public long spentEvents() {
-        return spentEvents;
+        return eventsOfRepeats
+                + samples.stream().mapToLong(SeedSample::spentEvents).sum();
     }
 
-    /** Makes the further runs. {@code progress} receives the finished share of the runs that a pass needs, and may be null. */
-    public Confirmation run(long budget, Tasks tasks, @Nullable DoubleConsumer progress) throws InterruptedException {
-        for (int needed = neededRuns(budget); needed > 0; needed = neededRuns(budget)) {
-            int from = runs.size();
-            // A miss can end the test at any run, so a batch at most doubles the work so far.
-            int batch = Math.min(needed, Math.max(2, from));
-            double all = from + needed;
-            DoubleConsumer ofBatch = progress == null ? null : done -> progress.accept((from + done * batch) / all);
-            for (FurtherRun run : tasks.map(batch, i -> FurtherRun.of(scenario, seed, from + i), ofBatch)) {
-                spentEvents += run.limits().events();
-                if (tested().stream().anyMatch(each -> each.verdict() == null)) {
-                    runs.add(run);
-                    tests.forEach(each -> each.add(reading(run.limits(), each.limit())));
+    /** Makes the further runs. A form whose runs do not fit the budget comes last, because it can still show a miss. */
+    public Confirmation run(long budget, Tasks tasks, SeedProgress progress) throws InterruptedException {
+        List<FurtherForm> forms = FurtherForm.all(
+                scenario, seed, tests().stream().map(LimitTest::limit).toList(), stated.getFirst(), budget);
+        FurtherForm real =
+                forms.stream().filter(each -> !each.approximate()).findFirst().orElseThrow();
+        Deque<SeedSample> open = new ArrayDeque<>();
+        forms.forEach(each -> open.add(new SeedSample(each, seed, required, stated, tests())));
+        while (true) {
+            SeedSample sample = open.remove();
+            if (!samples.contains(sample)) {
+                samples.add(sample);
+                if (!fits(sample, budget, tasks, progress)) {
+                    open.add(sample);
+                    continue;
                 }
             }
+            sample.extend(Integer.MAX_VALUE, budget - spentEvents(), tasks, progress);
+            Optional<Confirmation> found = sample.isDiscarded() ? Optional.empty() : explained(sample, real);
+            if (found.isPresent()) {
+                return found.get();
+            }
         }
-        double runSeconds = runs.getFirst().limits().seconds();
-        return confirmation(
-                tested().stream().map(each -> each.result(runSeconds)).toList());
     }
 
-    /** Returns the further runs after which the test can end with a pass, as far as the budget allows them. */
-    private int neededRuns(long budget) {
-        int needed = tested().stream()
-                .filter(each -> each.verdict() == null)
-                .mapToInt(each -> Math.max(1, each.runsToNextPass()))
-                .max()
-                .orElse(0);
-        long perRun = runs.size() == statedRuns
-                ? runs.getFirst().limits().events()
-                : spentEvents / (runs.size() - statedRuns);
-        return (int) Math.min(needed, Math.max(0, budget - spentEvents) / Math.max(1, perRun));
-    }
-
-    /** Returns the verdicts of the doubts about chance on the limits that all stated runs meet. It makes no run. */
-    public Confirmation byDoubts() {
-        return confirmation(tested().stream()
-                .filter(each -> each.count(Verdict.MISSED) + each.count(Verdict.UNKNOWN) == 0)
-                .map(LimitTest::byDoubts)
-                .toList());
-    }
-
-    private Confirmation confirmation(List<ConfirmedLimit> limits) {
-        Verdict verdict = VerdictRules.worst(
-                Verdict.MET,
-                VerdictRules.worst(limits.stream().map(ConfirmedLimit::verdict).toList()));
-        long missed = runs.stream()
-                .filter(run -> limits.stream()
-                        .anyMatch(each -> reading(run.limits(), each.limit()).verdict() == Verdict.MISSED))
-                .count();
-        Confirmation all = new Confirmation(verdict, runs.size(), (int) missed, required, limits, null);
-        return all.deciding().flatMap(this::worstSeed).map(all::withWorst).orElse(all);
-    }
-
-    /** A steady figure that is undecided has no run that explains it. */
-    private Optional<WorstSeed> worstSeed(ConfirmedLimit limit) {
-        if (limit.pooled() != null && limit.verdict() == Verdict.UNKNOWN) {
-            return Optional.empty();
+    /** Only a run shows how much a copy saves. If that run misses, its form stays, so that its seed gets no second chance. */
+    private boolean fits(SeedSample sample, long budget, Tasks tasks, SeedProgress progress)
+            throws InterruptedException {
+        if (sample.form().copy() && sample.neededEvents() > budget - spentEvents()) {
+            sample.extend(1, budget - spentEvents(), tasks, progress);
         }
-        LimitTest test = tests.stream()
-                .filter(each -> each.limit().equals(limit.limit()))
+        return sample.hasFurtherMiss() || sample.neededEvents() <= budget - spentEvents();
+    }
+
+    /** Returns the verdicts, with a seed that shows why a limit did not pass. Empty if the real system lacks the misses of its copies. */
+    private Optional<Confirmation> explained(SeedSample sample, FurtherForm real) {
+        Confirmation found = sample.confirmation(spentEvents());
+        List<WorstSeed> seeds = found.deciding().map(sample::worstSeeds).orElse(List.of());
+        if (seeds.isEmpty()) {
+            return Optional.of(found);
+        }
+        StatedLimit limit = found.deciding().orElseThrow().limit();
+        return seeds.stream()
+                .limit(REPEATED_MISSES)
+                .filter(each -> !sample.form().approximate() || misses(real, each.seed(), limit))
                 .findFirst()
-                .orElseThrow();
-        boolean objective = limit.limit().kind() != StatedLimit.LimitForm.EXPECTATION;
-        return test.worstRun(limit.unknown() > limit.missed() ? Verdict.UNKNOWN : Verdict.MISSED)
-                .map(run -> new WorstSeed(
-                        Experiment.seedOf(seed, run), objective ? runs.get(run).longerSeconds() : null, null, null));
+                .map(found::withWorst);
+    }
+
+    private boolean misses(FurtherForm form, long ofSeed, StatedLimit limit) {
+        RunLimits run = form.run().apply(ofSeed).limits();
+        eventsOfRepeats += run.events();
+        return FurtherRun.reading(run, limit, stated.getFirst()).verdict() == Verdict.MISSED;
     }
 }

@@ -27,7 +27,9 @@ public final class SharedBudget {
         Confirmation found = test.run(
                 leftEvents / (count - earlier),
                 tasks,
-                progress == null ? null : done -> progress.accept((earlier + done) / count));
+                progress == null
+                        ? SeedProgress.NONE
+                        : (done, all) -> progress.accept((earlier + (double) done / all) / count));
         leftEvents -= test.spentEvents();
         return found;
     }

@@ -3,11 +3,13 @@ package dsqlsim.evidence;
 import dsqlsim.ledger.Settings;
 import dsqlsim.parallel.RunScheduler;
 import dsqlsim.parallel.Tasks;
+import dsqlsim.report.Confirmation;
 import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
 import java.io.Serializable;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>If every run stays below half of the objective, 20 runs pass. A failure that misses in 20 % of its runs gets there once in 87.
+ *   <li>So do 20 runs that lie close together and far from the limit, however much of it they use.
  *   <li>Otherwise Wald's sequential test separates a miss rate of 2 % from one of 10 %. It needs 36 runs, and about 20 more for each miss.
  *   <li>The failure misses as soon as a miss rate of 5 % would give so many misses less than once in 100.
  *   <li>After 200 runs without a decision, the share is marginal.
@@ -48,6 +51,12 @@ public final class ShareTest {
 
     /** A run is close if it uses more than this part of a limit. */
     private static final double CLOSE_PART = 0.5;
+
+    /** Runs are far from a limit if the worst one stays this many times their range below it. */
+    private static final double DISTANT_RANGES = 1.5;
+
+    /** Runs that differ little must still leave more than this part of the limit. */
+    private static final double LEAST_ROOM = 0.1;
 
     private static final double MOST_USED = 1e9;
 
@@ -144,6 +153,7 @@ public final class ShareTest {
     private int missed;
     private int unknown;
     private boolean close;
+    private final DoubleSummaryStatistics used = new DoubleSummaryStatistics();
     private boolean judged;
     private @Nullable String reason;
     private @Nullable Verdict verdict;
@@ -232,6 +242,7 @@ public final class ShareTest {
     private void add(RunSample sample) {
         runs++;
         judged |= sample.verdict() != null;
+        used.accept(sample.used());
         close |= sample.close() || !sample.passes();
         if (sample.verdict() == Verdict.MISSED) {
             missed++;
@@ -271,10 +282,23 @@ public final class ShareTest {
 
     /** Returns the number of runs at which the test passes if no further run misses or comes close. */
     public int runsToPass() {
+        int clear =
+                (int) Math.max(1, Math.ceil(FastMath.log(CLEAR_RISK) / FastMath.log(Math.max(0, 1 - 4 * tolerated))));
         if (!close) {
-            return (int) Math.max(
-                    1, Math.ceil(FastMath.log(CLEAR_RISK) / FastMath.log(Math.max(0, 1 - 4 * tolerated))));
+            return clear;
         }
+        // A few runs say nothing about a second outcome, so their distance counts only from the usual number on.
+        return isDistant()
+                ? Math.min(runsOfSequentialPass(), Math.max(clear, Confirmation.ENOUGH_RUNS))
+                : runsOfSequentialPass();
+    }
+
+    private boolean isDistant() {
+        double room = 1 - used.getMax();
+        return missed + unknown == 0 && room > Math.max(DISTANT_RANGES * (used.getMax() - used.getMin()), LEAST_ROOM);
+    }
+
+    private int runsOfSequentialPass() {
         double good = GOOD_PART * tolerated;
         double bad = 2 * tolerated;
         double weightOfPass = FastMath.log((1 - good) / (1 - bad));

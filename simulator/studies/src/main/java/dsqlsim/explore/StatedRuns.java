@@ -1,6 +1,7 @@
 package dsqlsim.explore;
 
 import dsqlsim.confirm.ConfirmedRun;
+import dsqlsim.confirm.SeedProgress;
 import dsqlsim.parallel.Parallel;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.StatedLimit;
@@ -66,7 +67,8 @@ public record StatedRuns(Scenario scenario, RunResult result, List<RunLimits> li
     /** Returns {@code stated}, which is this result with its command, with the confirmed verdicts on some limits. */
     public RunResult confirm(RunResult stated, Predicate<StatedLimit> asked) {
         try {
-            return new ConfirmedRun(scenario, Optional::of, Parallel.on(CORES), null).confirm(stated, limits, asked);
+            return new ConfirmedRun(scenario, Optional::of, Parallel.on(CORES), SeedProgress.NONE)
+                    .confirm(stated, limits, asked);
         } catch (InterruptedException e) {
             throw interrupted(e);
         }

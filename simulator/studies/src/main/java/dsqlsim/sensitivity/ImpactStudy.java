@@ -226,7 +226,9 @@ public final class ImpactStudy {
             if (summary.leavesOpen(StudySummary.DOWNTIME)) {
                 Trial longer = RecoveryRanges.followed(recorded, its, RunRequest.recovery(ScaleModel.NONE));
                 Map<String, Double> followed = longer.figures(List.of());
-                followed.keySet().removeIf(each -> !MetricKey.hasKind(each, MetricKind.DOWNTIME) && !MetricKey.hasKind(each, MetricKind.DATA_LOSS));
+                followed.keySet()
+                        .removeIf(each -> !MetricKey.hasKind(each, MetricKind.DOWNTIME)
+                                && !MetricKey.hasKind(each, MetricKind.DATA_LOSS));
                 figures.putAll(followed);
                 summary = longer.summary();
             }

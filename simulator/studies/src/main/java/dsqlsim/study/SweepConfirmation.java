@@ -2,6 +2,7 @@ package dsqlsim.study;
 
 import dsqlsim.compare.StruckScenario;
 import dsqlsim.confirm.ConfirmedRun;
+import dsqlsim.confirm.SeedProgress;
 import dsqlsim.confirm.SeedTest;
 import dsqlsim.confirm.SharedBudget;
 import dsqlsim.parallel.Tasks;
@@ -83,13 +84,11 @@ public record SweepConfirmation(
         SortedMap<Integer, List<RunLimits>> passing = new TreeMap<>();
         for (int point = 0; point < study.points(); point++) {
             List<RunLimits> limits = runs.limits(point);
-            if (limits.size() < study.plan().repeat() || SeedTest.isClear(limits)) {
+            if (limits.size() < study.plan().repeat() || SeedTest.isCertain(limits)) {
                 continue;
             }
             if (budget > 0 && runs.summary(point).severity() == 0) {
                 passing.put(point, limits);
-            } else {
-                found.put(point, new ConfirmedPoint(test(study, point, limits).byDoubts(), false, null));
             }
         }
         SharedBudget shared = new SharedBudget(budget, passing.size(), tasks, progress);
@@ -115,7 +114,7 @@ public record SweepConfirmation(
                 scenario,
                 written -> port.isEmpty() ? Optional.of(written) : StruckScenario.on(written, port.get()),
                 tasks,
-                null);
+                SeedProgress.NONE);
         return Summarizer.accountOf(again.worstRun(study.plan().seed(), run))
                 .withCommand(Reproduction.once(scenario, run.seed())
                         + run.durationOption()

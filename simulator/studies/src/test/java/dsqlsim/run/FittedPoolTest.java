@@ -106,7 +106,7 @@ class FittedPoolTest {
     void connectionsForRetriesAreNotSpare() throws InvalidScenario {
         String load = "arrivals: 1500/s, transactions: {writes: 1}, keys: {space: 300}";
         assertThat(pools(scenario(load + ", timeout: 500ms", "")))
-.isEqualTo(pools(scenario(load, "settings: {router.connect-burst: unlimited}")));
+                .isEqualTo(pools(scenario(load, "settings: {router.connect-burst: unlimited}")));
     }
 
     @Test

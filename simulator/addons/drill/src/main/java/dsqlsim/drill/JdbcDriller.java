@@ -173,9 +173,9 @@ public final class JdbcDriller implements Driller {
         private Trial replay(AnswerRecording recording, LiveResult live, MarkAudit audit, DrillFaults faults) {
             Pass pass = new Pass(request, DrillGateway.Wire.NONE, audit::isLost);
             Trial result = pass.run(faults.all(), live.endNanos(), List.of(faults.evidence), simulation -> {
-                        recording.replay(arrival -> pass.deliver(simulation, arrival.atNanos(), arrival));
-                        simulation.runUntil(live.endNanos());
-                    });
+                recording.replay(arrival -> pass.deliver(simulation, arrival.atNanos(), arrival));
+                simulation.runUntil(live.endNanos());
+            });
             if (pass.digest() != live.digest()) {
                 throw new IllegalStateException("the replay of the drill differs from the live pass");
             }

@@ -48,7 +48,8 @@ final class MeasuredResult {
 
     /** Returns false for an expectation on the database's internals, or on the time of one of the scenario's own faults. */
     static boolean canJudge(Limit expectation) {
-        return isOfClients(expectation.metric()) && (expectation.period().isWhole() || expectation.period().is(PeriodType.BEFORE));
+        return isOfClients(expectation.metric())
+                && (expectation.period().isWhole() || expectation.period().is(PeriodType.BEFORE));
     }
 
     /** Returns true for a metric that follows from the clients' requests and the audit alone. */
@@ -65,9 +66,10 @@ final class MeasuredResult {
         };
     }
 
-    static RunResult of(Trial trial, DrillRequest request, DrillFacts measurement, DrillFaults faults, List<Warning> notes) {
+    static RunResult of(
+            Trial trial, DrillRequest request, DrillFacts measurement, DrillFaults faults, List<Warning> notes) {
         RunResult replayed = trial.result();
-boolean hosted = request.scenario().workloads().stream().anyMatch(WorkloadSpec::hosted);
+        boolean hosted = request.scenario().workloads().stream().anyMatch(WorkloadSpec::hosted);
         List<FaultResult> doubted = replayed.faults().stream()
                 .map(each -> withDoubt(
                         each, faults.whyUnverified(each, replayed.faults()).orElse(null)))
@@ -81,7 +83,10 @@ boolean hosted = request.scenario().workloads().stream().anyMatch(WorkloadSpec::
                 .ifPresent(each ->
                         expectations.add(new ExpectationResult("clean-up", null, Verdict.UNKNOWN, 0, null, each)));
         Map<String, Double> metrics = new LinkedHashMap<>(replayed.metrics());
-        metrics.keySet().removeIf(name -> MetricKey.parse(name).filter(MeasuredResult::isOfClients).isEmpty());
+        metrics.keySet()
+                .removeIf(name -> MetricKey.parse(name)
+                        .filter(MeasuredResult::isOfClients)
+                        .isEmpty());
         if (measurement.audit() == null) {
             metrics.replaceAll((name, value) -> MetricKey.hasKind(name, MetricKind.DATA_LOSS) ? null : value);
         }
@@ -152,11 +157,8 @@ boolean hosted = request.scenario().workloads().stream().anyMatch(WorkloadSpec::
         return reason == null ? judged : withDoubt(judged.withGap(EvidenceGap.DRILL_BOUNDS), reason);
     }
 
-    private static List<ExpectationResult> expectations(Trial replayed,
-            DrillRequest request,
-            DrillFacts measurement,
-            List<FaultResult> faults,
-            boolean hosted) {
+    private static List<ExpectationResult> expectations(
+            Trial replayed, DrillRequest request, DrillFacts measurement, List<FaultResult> faults, boolean hosted) {
         String doubt = faults.stream()
                 .map(each -> each.findings().notCompleted())
                 .filter(each -> each != null)
@@ -180,7 +182,10 @@ boolean hosted = request.scenario().workloads().stream().anyMatch(WorkloadSpec::
                 caveats.add(Caveat.noPass(reason));
             }
             boolean ofService = limit.name() == MetricName.RTO || limit.kind() == MetricKind.AVAILABILITY;
-            if (ofService && limit.period().isWhole() && hosted && DrillReading.stopsApplications(request.faultType().label())) {
+            if (ofService
+                    && limit.period().isWhole()
+                    && hosted
+                    && DrillReading.stopsApplications(request.faultType().label())) {
                 caveats.add(Caveat.noPass(DrillReading.DATABASE_ONLY));
             }
             judged.add(evidence.with(caveats).asExpectation());
@@ -197,12 +202,22 @@ boolean hosted = request.scenario().workloads().stream().anyMatch(WorkloadSpec::
             return false;
         }
         return switch (limit.kind()) {
-            case DOWNTIME -> replayed.faults().stream()
-                    .map(each -> DrillReading.of(each, measurement, replayed.run().simulated(), false))
-                    .allMatch(each -> each.least() <= limit.bound());
+            case DOWNTIME ->
+                replayed.faults().stream()
+                        .map(each -> DrillReading.of(
+                                each, measurement, replayed.run().simulated(), false))
+                        .allMatch(each -> each.least() <= limit.bound());
             case AVAILABILITY, THROUGHPUT, LATENCY -> true;
             case ABORTS -> limit.name() == MetricName.RETRY_AMPLIFICATION;
-            case RECOVERY_STEP, DATA_LOSS, UNCERTAIN_COMMITS, INTERNAL_WAIT, ANOMALIES, CLUSTER_SIZE, EVENTS, COST, SAFETY -> false;
+            case RECOVERY_STEP,
+                    DATA_LOSS,
+                    UNCERTAIN_COMMITS,
+                    INTERNAL_WAIT,
+                    ANOMALIES,
+                    CLUSTER_SIZE,
+                    EVENTS,
+                    COST,
+                    SAFETY -> false;
         };
     }
 
@@ -211,7 +226,8 @@ boolean hosted = request.scenario().workloads().stream().anyMatch(WorkloadSpec::
         Double value = evidence.value();
         return value == null || Math.abs(value - evidence.limit().bound()) >= DrillReading.error(measurement, value)
                 ? Optional.empty()
-                : Optional.of(Caveat.noVerdict("the drill has an error of up to " + Figures.duration(measurement.rtoError())));
+                : Optional.of(Caveat.noVerdict(
+                        "the drill has an error of up to " + Figures.duration(measurement.rtoError())));
     }
 
     private static List<Warning> warnings(

@@ -78,9 +78,14 @@ public record FaultRecovery(
         }
         FaultEntry entry = run.plan().faults().get(fault);
         List<SeriesDowntime> clients = judge(examined, SeriesId::ofClients, entry);
-        List<SeriesDowntime> endpoints = examined.stream().filter(each -> !each.charged.series().ofClients()).map(each -> each.judge(entry)).toList();
-        Supplier<RecoveryTimes> times = new Lazy<>(() -> new RecoveryTimes(run, fault, omitted, clients, tolerated, endpoints));
-        return new FaultRecovery(run, fault, clients, times, new UnprovenOutages(run, fault, entry).find(clients), examined);
+        List<SeriesDowntime> endpoints = examined.stream()
+                .filter(each -> !each.charged.series().ofClients())
+                .map(each -> each.judge(entry))
+                .toList();
+        Supplier<RecoveryTimes> times =
+                new Lazy<>(() -> new RecoveryTimes(run, fault, omitted, clients, tolerated, endpoints));
+        return new FaultRecovery(
+                run, fault, clients, times, new UnprovenOutages(run, fault, entry).find(clients), examined);
     }
 
     /** Judges the same outages of some series against another limit. The series take the place of {@link #clients}. No figure changes. */
@@ -90,11 +95,14 @@ public record FaultRecovery(
         List<SeriesDowntime> judged = judge(examined, asked, limit).stream()
                 .filter(each -> each.series().ofClients() || each.hasOutage() || each.met())
                 .toList();
-        List<SeriesDowntime> ofClients = judged.stream().filter(each -> each.series().ofClients()).toList();
-        return new FaultRecovery(run, fault, judged, lazyTimes, new UnprovenOutages(run, fault, limit).find(ofClients), examined);
+        List<SeriesDowntime> ofClients =
+                judged.stream().filter(each -> each.series().ofClients()).toList();
+        return new FaultRecovery(
+                run, fault, judged, lazyTimes, new UnprovenOutages(run, fault, limit).find(ofClients), examined);
     }
 
-    private static List<SeriesDowntime> judge(List<SeriesEvidence> examined, Predicate<SeriesId> asked, FaultEntry limit) {
+    private static List<SeriesDowntime> judge(
+            List<SeriesEvidence> examined, Predicate<SeriesId> asked, FaultEntry limit) {
         List<SeriesDowntime> judged = examined.stream()
                 .filter(each -> asked.test(each.charged.series()))
                 .map(each -> each.judge(limit))
@@ -165,7 +173,8 @@ public record FaultRecovery(
                 .toList();
 
         // A pool's successful connections do not show that transactions would have been served.
-        boolean tested = clients.stream().anyMatch(each -> each.hasOutage() || (each.series().carriesTransactions() && each.met()));
+        boolean tested = clients.stream()
+                .anyMatch(each -> each.hasOutage() || (each.series().carriesTransactions() && each.met()));
         return doubts.isEmpty() && !tested && !run.injectionsOf(fault).isEmpty()
                 ? List.of(new DowntimeDoubt(DoubtKind.NO_REQUEST, null, 0))
                 : doubts;

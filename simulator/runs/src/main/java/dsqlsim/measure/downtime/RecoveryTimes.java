@@ -91,7 +91,6 @@ public final class RecoveryTimes {
                 / 1e9;
     }
 
-
     /** A pool's last attempt to connect can be under way when the run ends, so that alone leaves no doubt. */
     private static boolean isUnconfirmed(SeriesDowntime series) {
         return series.hasOutage()

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 record UnprovenOutages(RunOutages run, int fault, FaultEntry entry) {
     /** Returns the first such doubt about a fault whose measured downtime meets its objective. */
     Optional<DowntimeDoubt> find(List<SeriesDowntime> clients) {
-        
+
         if (entry.rtoNanos() == MeasurePlan.NONE
                 || clients.stream().anyMatch(each -> each.provenNanos() > entry.rtoNanos())) {
             return Optional.empty();

@@ -90,10 +90,12 @@ public record MeasurePlan(
             long withinNanos,
             boolean slowIsServed,
             double servedShare,
-            long rtoNanos, String order) {
+            long rtoNanos,
+            String order) {
 
         public FaultEntry withRto(long nanos) {
-            return new FaultEntry(id, kind, description, disruption, withinNanos, slowIsServed, servedShare, nanos, order);
+            return new FaultEntry(
+                    id, kind, description, disruption, withinNanos, slowIsServed, servedShare, nanos, order);
         }
     }
 

@@ -129,10 +129,11 @@ record ChanceDoubts(FinishedRun run, ResultBuilder builder, Measures measures) {
     private List<Doubt> aboutAvailability(Doubt timers, double factor) {
         List<Doubt> doubts = new ArrayList<>();
         for (Limit limit : run.scenario().expectations()) {
-            boolean share = limit.kind() == MetricKind.AVAILABILITY && limit.name().isHigherBetter();
+            boolean share =
+                    limit.kind() == MetricKind.AVAILABILITY && limit.name().isHigherBetter();
             Double value = share && limit.period().isWhole() ? measures.value(limit.metric()) : null;
             if (value != null && value < 1 && !limit.holds(1 - (1 - value) * factor)) {
-doubts.add(timers.aboutExpectation(limit.text()));
+                doubts.add(timers.aboutExpectation(limit.text()));
             }
         }
         return doubts;
@@ -164,13 +165,19 @@ doubts.add(timers.aboutExpectation(limit.text()));
     /** Returns a doubt for each limit on the downtime with a longer period that was almost an outage. */
     private List<Doubt> marginalShares(List<FaultResult> faults, List<WorkloadResult> workloads) {
         List<Doubt> doubts = new ArrayList<>();
-        Supplier<List<WorkloadInterval>> rows = new Lazy<>(() -> builder.withPeriods(workloads).stream().flatMap(each -> each.intervals().stream()).toList());
+        Supplier<List<WorkloadInterval>> rows = new Lazy<>(() -> builder.withPeriods(workloads).stream()
+                .flatMap(each -> each.intervals().stream())
+                .toList());
         for (FaultResult fault : faults) {
-            Doubt doubt = Doubt.of(WarningKind.SAMPLING_ERROR, "a few more unserved requests would be an outage of '" + fault.id() + "'", RunDoubts.REPEAT)
+            Doubt doubt = Doubt.of(
+                            WarningKind.SAMPLING_ERROR,
+                            "a few more unserved requests would be an outage of '" + fault.id() + "'",
+                            RunDoubts.REPEAT)
                     .about(MetricKind.DOWNTIME)
                     .aboutFault(fault.id());
             for (Limit limit : run.scenario().downtimeLimits(fault)) {
-                if (limit.holds(fault.downtime().seconds()) && rows.get().stream().anyMatch(row -> isAlmostOutage(row, fault, limit))) {
+                if (limit.holds(fault.downtime().seconds())
+                        && rows.get().stream().anyMatch(row -> isAlmostOutage(row, fault, limit))) {
                     doubts.add(limit.isExpectation() ? doubt.aboutExpectation(limit.text()) : doubt);
                 }
             }
@@ -186,7 +193,9 @@ doubts.add(timers.aboutExpectation(limit.text()));
                 || limit.holds(row.to() - row.from())) {
             return false;
         }
-        double served = fault.objective() == null ? run.scenario().settings().number("measure.served-share") : fault.objective().served();
+        double served = fault.objective() == null
+                ? run.scenario().settings().number("measure.served-share")
+                : fault.objective().served();
         double tolerated = (1 - served) * (double) row.requests();
         // Far more late requests than that are slow service, which is no outage by definition.
         boolean slow = row.late() - STANDARD_ERRORS * Math.sqrt(row.late()) > tolerated;

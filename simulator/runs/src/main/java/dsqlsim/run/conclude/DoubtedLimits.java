@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Attaches each doubt of a run to the limits that it could change. {@link VerdictRules} then withholds their passes. */
@@ -28,8 +27,6 @@ final class DoubtedLimits {
     private final List<Doubt> doubts;
     private final long offered;
 
-    /** Selects the doubts that withhold a pass. */
-    private final Predicate<Doubt> applied;
     /** The texts of the doubts that withheld a pass. One text can have several doubts, each about other limits. */
     private final Set<String> withheld = new HashSet<>(); // Looked up, never iterated.
 
@@ -37,8 +34,7 @@ final class DoubtedLimits {
     private final Map<String, DoubtRange> ranges = new HashMap<>(); // Looked up, never iterated.
 
     /** {@code offered} is the number of requests of the run, by which failed requests become a share. */
-    DoubtedLimits(List<Doubt> doubts, long offered, Predicate<Doubt> applied) {
-        this.applied = applied;
+    DoubtedLimits(List<Doubt> doubts, long offered) {
         this.doubts = doubts;
         this.offered = offered;
     }
@@ -56,12 +52,12 @@ final class DoubtedLimits {
     }
 
     LimitEvidence addTo(LimitEvidence evidence) {
-        return evidence.with(
-                first(evidence).map(each -> Caveat.noPass(each.clause())).stream().toList());
+        return evidence.with(first(evidence).map(each -> Caveat.noPass(each.clause())).stream()
+                .toList());
     }
 
     /** Returns the first doubt that could change a figure which complies with its limit. It records all of them for {@link #stored}. */
-    Optional<RunDoubt> first(LimitEvidence evidence) {
+    private Optional<RunDoubt> first(LimitEvidence evidence) {
         Limit limit = evidence.limit();
         if (VerdictRules.compare(limit, evidence.range()) != Verdict.MET) {
             return Optional.empty();
@@ -70,7 +66,7 @@ final class DoubtedLimits {
         Double figure = limit.limitsDowntime() ? (Double) evidence.range().most() : evidence.value();
         List<RunDoubt> found = new ArrayList<>();
         for (Doubt doubt : doubts) {
-            if (applied.test(doubt) && couldChange(doubt, limit, figure)) {
+            if (couldChange(doubt, limit, figure)) {
                 DoubtRange range = range(doubt, limit, figure);
                 ranges.putIfAbsent(doubt.text(), range);
                 if (passes) {

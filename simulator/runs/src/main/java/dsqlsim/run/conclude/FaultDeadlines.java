@@ -107,8 +107,10 @@ record FaultDeadlines(FinishedRun run, List<Deadline> pending) {
 
     private PendingChange change(Deadline deadline, FaultResult fault) {
         double due = deadline.dueNanos() / 1e9;
-        double rto = run.scenario().downtimeLimits(fault).stream().mapToDouble(Limit::bound).reduce(0, Math::max);
-return new PendingChange(
+        double rto = run.scenario().downtimeLimits(fault).stream()
+                .mapToDouble(Limit::bound)
+                .reduce(0, Math::max);
+        return new PendingChange(
                 deadline.kind().id(),
                 deadline.clause(),
                 deadline.setting(),

@@ -53,13 +53,17 @@ record FaultDoubts(FinishedRun run, ResultBuilder builder, List<ObjectiveTarget>
             return Optional.empty();
         }
         String reason = "the fault '" + fault.id() + "' comes before the first connection, so it breaks none";
-        return Optional.of(Doubt.of(WarningKind.FAULT_AT_START, reason, "start it later")
-                .aboutHarmOf(fault.id()));
+        return Optional.of(
+                Doubt.of(WarningKind.FAULT_AT_START, reason, "start it later").aboutHarmOf(fault.id()));
     }
 
     /** Returns a doubt if a fault passes with an outage that began only with the response to it, and that a failover alone must not cause. */
     private Optional<Doubt> outageOfResponse(FaultResult fault) {
-        boolean within = fault.objective() != null && VerdictRules.limit(fault.objective().rto(), fault.findings().evidence().rto()) == Verdict.MET;
+        boolean within = fault.objective() != null
+                && VerdictRules.limit(
+                                fault.objective().rto(),
+                                fault.findings().evidence().rto())
+                        == Verdict.MET;
         if (!within || ResponseRule.ACTIONS.contains(fault.kind())) {
             return Optional.empty();
         }

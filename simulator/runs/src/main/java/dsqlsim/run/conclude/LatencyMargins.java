@@ -46,8 +46,10 @@ final class LatencyMargins {
             }
             boolean whole = each.name() == MetricName.LATENCY_TRANSACTION;
             double error = whole ? TRANSACTION_ERROR_SECONDS : OPERATION_ERROR_SECONDS;
-            if (each.isUpperBound() && each.bound() < RARE_STALL_SECONDS && each.metric().statistic().isExtreme()) {
-doubts.add(doubt(each, "it has rare stalls, which are not modelled", "limit the p99 instead")
+            if (each.isUpperBound()
+                    && each.bound() < RARE_STALL_SECONDS
+                    && each.metric().statistic().isExtreme()) {
+                doubts.add(doubt(each, "it has rare stalls, which are not modelled", "limit the p99 instead")
                         .within(RARE_STALL_SECONDS - value));
             }
             if ((whole || each.name() == MetricName.LATENCY_COMMIT) && !each.holds(value + bytesSeconds)) {

@@ -112,7 +112,8 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
         for (FaultResult each : faults) {
             double further = seconds - each.downtime().seconds();
             if (further > 0) {
-                doubts.add(doubt.aboutFault(each.id()).about(MetricKind.DOWNTIME).within(further));
+                doubts.add(
+                        doubt.aboutFault(each.id()).about(MetricKind.DOWNTIME).within(further));
             }
         }
         return doubts;

@@ -29,6 +29,7 @@ import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.report.RunRole;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.ScalingResult;
+import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.run.drive.MeasuredOperations;
@@ -47,7 +48,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** The result of an experiment that is over. */
@@ -85,7 +86,7 @@ public final class ResultOfRun {
 
     private Trial trial(RunRole role) {
         List<SafetyResult> safety = LimitMeter.mark(of.safety(), scenario.expectations());
-CostEstimate cost = Bill.of(
+        CostEstimate cost = Bill.of(
                 of.system().footprint(),
                 builder.usage(),
                 of.system().rows(),
@@ -108,21 +109,24 @@ CostEstimate cost = Bill.of(
         long offered = workloads.stream()
                 .mapToLong(each -> each.transactions().offered())
                 .sum();
-        boolean confirmed =
-                of.options().series() != null && of.options().series().confirmed();
-        Predicate<Doubt> deferred = each -> confirmed && each.kind().isAboutChance();
-        DoubtedLimits doubted = new DoubtedLimits(doubts, offered, deferred.negate());
-        List<FaultResult> faults = VerdictRules.faults(facts.stream().map(each -> doubted.addTo(each, role)).toList(), role);
-        List<LimitEvidence> figures = scenario.expectations().stream().map(new LimitMeter(measures)::measure).toList();
+        DoubtedLimits doubted = new DoubtedLimits(doubts, offered);
+        List<FaultResult> faults = VerdictRules.faults(
+                facts.stream().map(each -> doubted.addTo(each, role)).toList(), role);
+        List<LimitEvidence> figures = scenario.expectations().stream()
+                .map(new LimitMeter(measures)::measure)
+                .toList();
         RunCaveatRules rules = new RunCaveatRules(of, faults, role, cost, figures);
-        List<LimitEvidence> evidence = figures.stream().map(rules::addTo).map(doubted::addTo).toList();
-        List<ExpectationResult> expectations = evidence.stream().map(LimitEvidence::asExpectation).toList();
-        List<LimitEvidence> absent = ofAbsentFaults(faults, role).stream().map(doubted::addTo).toList();
+        List<LimitEvidence> evidence =
+                figures.stream().map(rules::addTo).map(doubted::addTo).toList();
+        List<ExpectationResult> expectations =
+                evidence.stream().map(LimitEvidence::asExpectation).toList();
+        List<LimitEvidence> absent =
+                ofAbsentFaults(faults, role).stream().map(doubted::addTo).toList();
         List<LimitResult> limits = limits(faults, absent, evidence);
         List<RegionResult> regions = builder.regions();
         Map<String, Double> scalars = Scalars.of(measures, of.plan());
         RunVerdict verdict = VerdictRules.run(safety, expectations, faults, workloads, limits);
-Trial trial = new Trial(
+        Trial trial = new Trial(
                 Trial.Judgements.of(verdict, expectations, faults, safety, limits),
                 of.seed(),
                 scalars,
@@ -157,7 +161,8 @@ Trial trial = new Trial(
                                                 of.stated()))
                                         .events(builder.events())
                                         .safety(safety)
-                                        .expectations(expectations).limits(limits)
+                                        .expectations(expectations)
+                                        .limits(limits)
                                         .timeline(builder.timeline()
                                                 .with(of.system().topology()))
                                         .cost(cost)
@@ -168,10 +173,10 @@ Trial trial = new Trial(
                                         .scaling(builder.scaling())
                                         .build()));
         trial.quotas = of.system().quotas();
-trial.evidence = evidence;
-        if (confirmed) {
-            ClearLimits clear = new ClearLimits(of, measures, faults, ChanceReach.seconds(of, faults, events));
-            trial.limits = new LimitReadings(of, measures, faults, workloads).all(Stream.concat(absent.stream(), evidence.stream()).toList(), clear, new DoubtedLimits(doubts, offered, deferred));
+        trial.evidence = evidence;
+        if (of.options().series() != null && of.options().series().confirmed()) {
+            trial.limits = new LimitReadings(of, measures, faults, workloads)
+                    .all(Stream.concat(absent.stream(), evidence.stream()).toList());
         }
         return trial;
     }
@@ -202,17 +207,22 @@ trial.evidence = evidence;
             return List.of();
         }
         return scenario.limits().stream()
-                .filter(each -> LimitResult.of(each, null).isOfAbsentFault(faults))
+                .filter(each -> each.id().isOfAbsentFault(faults))
                 .map(each -> LimitEvidence.of(each, 0.0, MeasuredRange.exactly(0)))
                 .toList();
     }
 
     /** Lists the objectives of the faults and the operations, those of the absent faults, and the expectations. */
-    private static List<LimitResult> limits(List<FaultResult> faults, List<LimitEvidence> absent, List<LimitEvidence> expected) {
+    private List<LimitResult> limits(
+            List<FaultResult> faults, List<LimitEvidence> absent, List<LimitEvidence> expected) {
+        CertainLimits certain = new CertainLimits(of, faults);
+        BiFunction<Limit, Verdict, LimitResult> listed = (limit, verdict) ->
+                LimitResult.of(limit, verdict, verdict == Verdict.MET && !of.isDriven() && certain.contains(limit));
         Stream<LimitResult> ofFaults = faults.stream()
                 .flatMap(each -> Limit.ofObjective(each).stream())
-                .map(each -> LimitResult.of(each, each.id().verdictIn(List.of(), faults, List.of())));
-        Stream<LimitResult> others = Stream.concat(absent.stream(), expected.stream()).map(each -> LimitResult.of(each.limit(), each.verdict()));
+                .map(each -> listed.apply(each, each.id().verdictIn(List.of(), faults, List.of())));
+        Stream<LimitResult> others = Stream.concat(absent.stream(), expected.stream())
+                .map(each -> listed.apply(each.limit(), each.verdict()));
         return Stream.concat(ofFaults, others).toList();
     }
 
@@ -232,8 +242,7 @@ trial.evidence = evidence;
 
     private static ObjectiveTarget target(Scenario.Objective objective, String fault) {
         return new ObjectiveTarget(
-                objective.disruption().label(),
-                objective.rtoSeconds(), objective.rpoSeconds(), fault);
+                objective.disruption().label(), objective.rtoSeconds(), objective.rpoSeconds(), fault);
     }
 
     private ScenarioSource source() {
@@ -330,7 +339,9 @@ trial.evidence = evidence;
                 .map(each -> each.disruption().label())
                 .toList();
         List<String> warnings = new ArrayList<>();
-        if (!general.isEmpty() && faults.stream().allMatch(each -> each.objective() == null) && scenario.limits().stream().allMatch(Limit::isExpectation)) {
+        if (!general.isEmpty()
+                && faults.stream().allMatch(each -> each.objective() == null)
+                && scenario.limits().stream().allMatch(Limit::isExpectation)) {
             warnings.add("The general objective was not checked: the run has no fault of a type that it covers ("
                     + String.join(", ", general) + ").");
         }

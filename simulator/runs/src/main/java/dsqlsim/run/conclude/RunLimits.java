@@ -1,7 +1,6 @@
 package dsqlsim.run.conclude;
 
 import dsqlsim.metric.BadSamples;
-import dsqlsim.report.RunDoubt;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.StatedLimit;
 import dsqlsim.report.Verdict;
@@ -23,19 +22,18 @@ public record RunLimits(long events, double seconds, List<LimitReading> readings
     /**
      * One limit in one run.
      *
-     * @param verdict the verdict without the doubts about chance; null if the run did not judge the limit
+     * @param verdict null if the run did not judge the limit
      * @param figure null if the limit has no figure
-     * @param clear true if {@link ClearLimits} shows that no further seed is needed
+     * @param certain true if {@link CertainLimits} shows that no other seed can miss it
      * @param steady null unless the figure is a share or a percentile of a period without a fault
-     * @param chance the first doubt about chance that could change a pass; null without one
+     *
      */
     public record LimitReading(
             StatedLimit limit,
             @Nullable Verdict verdict,
             @Nullable LimitFigure figure,
-            boolean clear,
-            @Nullable BadSamples steady,
-            @Nullable RunDoubt chance) {}
+            boolean certain,
+            @Nullable BadSamples steady) {}
 
     /**
      * The figure that a limit judges.
@@ -43,7 +41,7 @@ public record RunLimits(long events, double seconds, List<LimitReading> readings
      * @param value for an outage without an end, the proven length; null without a finite figure
      * @param harm the distance of the value from the best possible one
      * @param allowed the harm that the limit allows
-     * @param open true if the run ended before the figure was final
+     * @param open true if the run ended before a downtime was final
      */
     public record LimitFigure(@Nullable Double value, String unit, double harm, double allowed, boolean open) {}
 
@@ -62,12 +60,7 @@ public record RunLimits(long events, double seconds, List<LimitReading> readings
                 seconds,
                 readings.stream()
                         .map(each -> new LimitReading(
-                                each.limit,
-                                result.verdictOn(each.limit),
-                                each.figure,
-                                each.clear,
-                                each.steady,
-                                each.chance))
+                                each.limit, result.verdictOn(each.limit), each.figure, each.certain, each.steady))
                         .toList());
     }
 }

@@ -71,22 +71,31 @@ public final class Trial {
             RunVerdict verdict,
             List<ExpectationResult> expectations,
             List<String> faults,
-            List<ObjectiveResult> objectives, List<SafetyResult> safety, List<LimitResult> limits) {
+            List<ObjectiveResult> objectives,
+            List<SafetyResult> safety,
+            List<LimitResult> limits) {
 
         static Judgements of(
                 RunVerdict verdict,
                 List<ExpectationResult> expectations,
-                List<FaultResult> faults, List<SafetyResult> safety, List<LimitResult> limits) {
+                List<FaultResult> faults,
+                List<SafetyResult> safety,
+                List<LimitResult> limits) {
             return new Judgements(
                     verdict,
                     expectations,
                     faults.stream().map(FaultResult::id).toList(),
-                    faults.stream().map(FaultResult::objective).toList(), safety, limits);
+                    faults.stream().map(FaultResult::objective).toList(),
+                    safety,
+                    limits);
         }
 
         /** Returns the verdict on a limit; null if the run did not judge it. */
         public @Nullable Verdict of(StatedLimit limit) {
-            return VerdictRules.worst(limits.stream().filter(each -> each.limit().equals(limit)).map(LimitResult::verdict).toList());
+            return VerdictRules.worst(limits.stream()
+                    .filter(each -> each.limit().equals(limit))
+                    .map(LimitResult::verdict)
+                    .toList());
         }
     }
 
@@ -102,7 +111,8 @@ public final class Trial {
             Function<String, Double> measures,
             Supplier<List<FaultResult>> settled,
             Supplier<RunResult> assembly) {
-        this.summary = StudySummary.of(seed, faults, workloads, judged.expectations, judged.safety, judged.limits, scalars);
+        this.summary =
+                StudySummary.of(seed, faults, workloads, judged.expectations, judged.safety, judged.limits, scalars);
         this.measures = measures;
         this.pending = pending;
         this.judged = judged;
@@ -118,7 +128,8 @@ public final class Trial {
     /** Of a run whose faults all did something. */
     public Trial(RunResult result, Map<String, Double> scalars) {
         this(
-                Judgements.of(result.verdict(), result.expectations(), result.faults(), result.safety(), result.limits()),
+                Judgements.of(
+                        result.verdict(), result.expectations(), result.faults(), result.safety(), result.limits()),
                 result.run().seed(),
                 scalars,
                 List.of(),
@@ -133,7 +144,8 @@ public final class Trial {
 
     /** Returns this trial with the verdicts of another result. */
     public Trial with(Function<String, Double> values, RunResult other) {
-        Judgements verdicts = Judgements.of(other.verdict(), other.expectations(), other.faults(), other.safety(), other.limits());
+        Judgements verdicts =
+                Judgements.of(other.verdict(), other.expectations(), other.faults(), other.safety(), other.limits());
         List<FaultResult> all = other.faults();
         Trial changed = new Trial(
                 verdicts, seed, scalars, idle, away, all, pending, other.workloads(), values, () -> all, () -> other);

@@ -78,7 +78,7 @@ record UnfinishedOperations(FinishedRun run, List<FaultResult> faults, boolean a
         }
         run.scenario().expectations().stream()
                 .filter(each -> each.kind() == MetricKind.DATA_LOSS && each.isUpperBound())
-.forEach(each -> doubts.add(doubt.aboutExpectation(each.text())));
+                .forEach(each -> doubts.add(doubt.aboutExpectation(each.text())));
     }
 
     private static Doubt harm(String reason) {

@@ -54,7 +54,9 @@ final class UntestedFaults {
     Optional<Caveat> on(MetricPeriod period) {
         boolean own = ids.contains(period.fault());
         String reason = own ? "its fault was not tested" : "no fault was tested";
-        return own || noneTested ? Optional.of(new Caveat(CaveatEffect.NO_PASS, reason, ExpectationDoubt.UNTESTED_FAULT)) : Optional.empty();
+        return own || noneTested
+                ? Optional.of(new Caveat(CaveatEffect.NO_PASS, reason, ExpectationDoubt.UNTESTED_FAULT))
+                : Optional.empty();
     }
 
     /** Returns a doubt for each fault that a run which has reached its end never injected. It concerns the whole run. */

@@ -42,7 +42,8 @@ public final class CloseCalls {
     private static final String SKIPPED = "service changed between two samples";
 
     /** Beside those of data loss, these metrics grow with a backlog of replication. */
-    private static final List<MetricName> OF_BACKLOG = List.of(MetricName.REPLICATION_LAG, MetricName.STALE_READ_RATE, MetricName.VERSIONS_BEHIND);
+    private static final List<MetricName> OF_BACKLOG =
+            List.of(MetricName.REPLICATION_LAG, MetricName.STALE_READ_RATE, MetricName.VERSIONS_BEHIND);
 
     private final CopyLimits limits;
     private final SampleGaps gaps;
@@ -105,7 +106,9 @@ public final class CloseCalls {
         if (objective == null) {
             return fault;
         }
-        String rto = Limit.ofObjective(fault).stream().filter(Limit::limitsDowntime).findFirst()
+        String rto = Limit.ofObjective(fault).stream()
+                .filter(Limit::limitsDowntime)
+                .findFirst()
                 .map(half -> whyDowntimeCanDiffer(half, objective.rtoVerdict(), List.of(fault), ranges.downtime(fault)))
                 .orElse(null);
         String rpo = whyRpoCanDiffer(fault, objective);
@@ -126,7 +129,8 @@ public final class CloseCalls {
     }
 
     /** {@code range} is that of the exact run's downtime, which some faults cause. */
-    private @Nullable String whyDowntimeCanDiffer(Limit limit, Verdict sampled, List<FaultResult> faults, MeasuredRange range) {
+    private @Nullable String whyDowntimeCanDiffer(
+            Limit limit, Verdict sampled, List<FaultResult> faults, MeasuredRange range) {
         if (sampled == Verdict.UNKNOWN) {
             return null;
         }
@@ -166,8 +170,11 @@ public final class CloseCalls {
     /** Returns the downtime that an expectation can have in the exact run. Only one on all clients has the ranges of its faults. */
     private MeasuredRange downtime(LimitEvidence evidence, List<FaultResult> faults) {
         MetricKey metric = evidence.limit().metric();
-        boolean ofFaults = metric.name() == MetricName.RTO && metric.arguments().isEmpty()
-                && faults.stream().allMatch(each -> each.findings().observed() == null && each.findings().rtoFrom() == null);
+        boolean ofFaults = metric.name() == MetricName.RTO
+                && metric.arguments().isEmpty()
+                && faults.stream()
+                        .allMatch(each -> each.findings().observed() == null
+                                && each.findings().rtoFrom() == null);
         if (ofFaults) {
             return faults.stream().map(ranges::downtime).reduce(MeasuredRange.exactly(0), MeasuredRange::max);
         }
@@ -180,7 +187,6 @@ public final class CloseCalls {
                 .map(other -> other.of(limit.id()) == verdict)
                 .orElse(true);
     }
-
 
     /** Returns the reason why a downtime can be quite different in the exact run; null without one. */
     private @Nullable String doubt(FaultResult fault, Verdict verdict, double limit) {
@@ -227,9 +233,11 @@ public final class CloseCalls {
     private boolean disturbs(FaultResult fault) {
         double margin = LatencyMargin.strictestNanos(scenario) / 1e9;
         MetricPeriod period = MetricPeriod.during(fault.id());
-return !fault.rto().isEmpty()
+        return !fault.rto().isEmpty()
                 && (ranges.value(MetricKey.of(MetricName.GAVE_UP).in(period)) > 0
-                        || ranges.value(MetricKey.of(MetricName.LATENCY_TRANSACTION, TimeStatistic.MAX).in(period)) > margin / 2);
+                        || ranges.value(MetricKey.of(MetricName.LATENCY_TRANSACTION, TimeStatistic.MAX)
+                                        .in(period))
+                                > margin / 2);
     }
 
     /** Returns true if the exact run can give an expectation another verdict. */
@@ -240,8 +248,11 @@ return !fault.rto().isEmpty()
             return false;
         }
         if (limit.kind() == MetricKind.DOWNTIME) {
-            List<FaultResult> faults = sample.faults().stream().filter(each -> limit.period().covers(each.id())).toList();
-            return noted(whyDowntimeCanDiffer(limit, sampled, faults, downtime(evidence, faults))) || (limit.name() != MetricName.RTO && noted(whyUnstable(limit)));
+            List<FaultResult> faults = sample.faults().stream()
+                    .filter(each -> limit.period().covers(each.id()))
+                    .toList();
+            return noted(whyDowntimeCanDiffer(limit, sampled, faults, downtime(evidence, faults)))
+                    || (limit.name() != MetricName.RTO && noted(whyUnstable(limit)));
         }
         if (noted(sampled == Verdict.MET ? gaps.whyNoPass() : gaps.whyNoMiss())) {
             return true;
@@ -253,7 +264,8 @@ return !fault.rto().isEmpty()
             return true;
         }
         MeasuredRange range = ranges.range(limit.metric(), evidence.range());
-        boolean backlog = gaps.skippedBacklog() && (limit.kind() == MetricKind.DATA_LOSS || OF_BACKLOG.contains(limit.name()));
+        boolean backlog =
+                gaps.skippedBacklog() && (limit.kind() == MetricKind.DATA_LOSS || OF_BACKLOG.contains(limit.name()));
         if (backlog && VerdictRules.compare(limit, MeasuredRange.atLeast(range.least())) != sampled) {
             return noted(SampleGaps.SKIPPED_BACKLOG);
         }
@@ -276,7 +288,9 @@ return !fault.rto().isEmpty()
      */
     private @Nullable String whyUnstable(Limit stated) {
         if (weight == 1
-                || stated.period().is(PeriodType.BEFORE) || stated.kind() == MetricKind.SAFETY || stated.kind() == MetricKind.DATA_LOSS) {
+                || stated.period().is(PeriodType.BEFORE)
+                || stated.kind() == MetricKind.SAFETY
+                || stated.kind() == MetricKind.DATA_LOSS) {
             return null;
         }
         if (sample.faults().stream()
@@ -292,5 +306,4 @@ return !fault.rto().isEmpty()
                 ? CopyDoubt.FULL_POOL.clause()
                 : null;
     }
-
 }

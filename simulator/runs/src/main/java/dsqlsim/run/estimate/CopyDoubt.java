@@ -3,11 +3,11 @@ package dsqlsim.run.estimate;
 import dsqlsim.fault.ConnectionFailure;
 import dsqlsim.report.Contention.TransactionAborts;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.Limit;
 import dsqlsim.report.Outages;
 import dsqlsim.report.SettledState;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
-import dsqlsim.run.scale.JudgedFaults;
 import dsqlsim.run.scale.LatencyMargin;
 import dsqlsim.run.scale.LoadEstimate;
 import dsqlsim.run.scale.ScaleModel;
@@ -76,7 +76,7 @@ public enum CopyDoubt {
                 scenario.faults().stream().anyMatch(each -> each.lasts() && each.action() instanceof ConnectionFailure),
                 doubts);
         RARE_STALL.addIf(
-                JudgedFaults.judgedFailures(scenario).findAny().isPresent() && feelsRareStalls(scenario), doubts);
+                scenario.limits().stream().anyMatch(Limit::limitsDowntime) && feelsRareStalls(scenario), doubts);
         return doubts;
     }
 
@@ -87,12 +87,12 @@ public enum CopyDoubt {
         if (!run.isReal()) {
             FULL_POOL.addIf(run.hasAlmostFullPool(), doubts);
             UNTRUSTED_FAULT.addIf(ScaleModel.untrustedFault(run.copy()).isPresent(), doubts);
-            withRto(run)
-                    .forEach(fault -> doubts.addAll(ofPass(
-                            run,
-                            fault,
-                            fault.objective().rto(),
-                            other -> !other.rto().isEmpty())));
+            for (FaultResult fault : run.result().faults()) {
+                run.copy()
+                        .downtimeLimits(fault)
+                        .forEach(each -> doubts.addAll(ofPass(
+                                run, fault, each.bound(), other -> !other.rto().isEmpty())));
+            }
         }
         return doubts;
     }
@@ -105,9 +105,9 @@ public enum CopyDoubt {
         Set<CopyDoubt> doubts = after(run);
         QUOTAS.addIf(run.quotas().number() >= 1, doubts);
         REFILL_RATE.addIf(
-                withRto(run)
-                        .anyMatch(each ->
-                                run.mayRefillTooSlowly(each, each.objective().rto())),
+                run.result().faults().stream()
+                        .anyMatch(fault -> run.copy().downtimeLimits(fault).stream()
+                                .anyMatch(each -> run.mayRefillTooSlowly(fault, each.bound()))),
                 doubts);
         // An outage of new connections ends only when a pool happens to open one.
         NEW_CONNECTIONS.addIf(
@@ -177,11 +177,6 @@ public enum CopyDoubt {
         if (applies) {
             doubts.add(this);
         }
-    }
-
-    private static Stream<FaultResult> withRto(CopyLimits run) {
-        return run.result().faults().stream()
-                .filter(each -> each.objective() != null && each.objective().rto() != null);
     }
 
     /** Returns true if a stall that a smaller load does not show can exceed a timeout or the latency margin. */

@@ -71,8 +71,7 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
      */
     boolean isNearRetryStorm() {
         return result.faults().stream()
-                        .anyMatch(each ->
-                                !copy.downtimeLimits(each).isEmpty())
+                        .anyMatch(each -> !copy.downtimeLimits(each).isEmpty())
                 && IntStream.range(0, copy.workloads().size()).anyMatch(this::queuesNearItsTimeout);
     }
 
@@ -158,7 +157,8 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
     public Optional<Scenario> looser() {
         boolean limited = Math.max(quotas.number(), quotas.burst()) >= 1
                 || hasAlmostFullPool()
-                || copy.expectations().stream().anyMatch(each -> !each.limitsDowntime() && result.verdictOn(each.id()) == Verdict.MISSED)
+                || copy.expectations().stream()
+                        .anyMatch(each -> !each.limitsDowntime() && result.verdictOn(each.id()) == Verdict.MISSED)
                 || result.faults().stream()
                         .map(each -> LongestOutage.of(result, each))
                         .anyMatch(each -> each.isQueue()

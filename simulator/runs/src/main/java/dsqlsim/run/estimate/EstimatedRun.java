@@ -27,7 +27,7 @@ final class EstimatedRun {
 
     /** Marks a result as an estimate. Unless its run was exact, each close call becomes unknown. */
     public RunResult mark(Trial trial, CloseCalls calls, List<ShortenedPeriod> periods, boolean checks) {
-RunResult sample = trial.result();
+        RunResult sample = trial.result();
         boolean sparse = model.heartbeatNanos() > 0;
 
         boolean approximate = model.scalesLoad() || sparse || !periods.isEmpty() || calls.lacksControlRun();

@@ -141,7 +141,10 @@ public final class Estimator {
             share /= 1
                     + Math.min(
                             2,
-                            scenario.faults().size() + (int) scenario.expectations().stream().filter(each -> !each.limitsDowntime()).count());
+                            scenario.faults().size()
+                                    + (int) scenario.expectations().stream()
+                                            .filter(each -> !each.limitsDowntime())
+                                            .count());
         }
         double factor = load / Math.max(LEAST * share, PLANNED * share - timers);
         double most = smallest.factor(RunFidelity.SCALED);

@@ -81,9 +81,15 @@ final class MetricRanges {
         };
     }
 
-    
     private MeasuredRange rto(double seconds) {
-        return rto(sample.faults(), seconds, sample.faults().stream().filter(each -> each.downtime().seconds() == seconds).mapToDouble(this::statedSeconds).min().orElse(0));
+        return rto(
+                sample.faults(),
+                seconds,
+                sample.faults().stream()
+                        .filter(each -> each.downtime().seconds() == seconds)
+                        .mapToDouble(this::statedSeconds)
+                        .min()
+                        .orElse(0));
     }
 
     private static Unit unit(MetricKey of) {
@@ -94,8 +100,7 @@ final class MetricRanges {
         return switch (of.name()) {
             case THROUGHPUT -> throughput(of, value);
             case ABORT_RATE -> {
-List<Double> ends =
-                        measures.abortRateInterval(of).orElse(List.of(0.0, 1.0));
+                List<Double> ends = measures.abortRateInterval(of).orElse(List.of(0.0, 1.0));
                 // A few aborts in the sample do not show that the exact run has any.
                 boolean few = count(value * measures.offered(of)).least() == 0;
                 yield new MeasuredRange(
@@ -125,7 +130,8 @@ List<Double> ends =
     private MeasuredRange rangeByUnit(MetricKey of, double value) {
         Unit unit = unit(of);
         // The sample lacks the extremes, and these counts cover only a part of the load or of the time.
-        if ((of.statistic() != null && of.statistic().isExtreme()) || of.name() == MetricName.STALE_READS
+        if ((of.statistic() != null && of.statistic().isExtreme())
+                || of.name() == MetricName.STALE_READS
                 || (unit == Unit.COUNT && of.period().is(PeriodType.SETTLED))) {
             return new MeasuredRange(value / ERROR, Double.POSITIVE_INFINITY);
         }
@@ -160,8 +166,9 @@ List<Double> ends =
     }
 
     private MeasuredRange commits(double affected, MetricKey of) {
-        double inLag =
-                lagSeconds() * measures.offered(of.in(MetricPeriod.WHOLE)) / sample.run().simulated();
+        double inLag = lagSeconds()
+                * measures.offered(of.in(MetricPeriod.WHOLE))
+                / sample.run().simulated();
         double some = Math.min(1, count(affected).least());
         return new MeasuredRange(
                 Math.max(some, count(Math.max(0, affected - inLag)).least()),
@@ -193,8 +200,9 @@ List<Double> ends =
         double seconds = sample.faults().stream()
                 .mapToDouble(each -> each.downtime().seconds())
                 .sum();
-        double rate =
-                isSteady(of) ? 0 : measures.offered(of.in(MetricPeriod.WHOLE)) / sample.run().simulated();
+        double rate = isSteady(of)
+                ? 0
+                : measures.offered(of.in(MetricPeriod.WHOLE)) / sample.run().simulated();
         // After a fault, reads succeed for up to two sparse heartbeats. Their commits then fail, although the real ones
         // only wait.
         double spurious = Math.min(
@@ -217,7 +225,6 @@ List<Double> ends =
                                 && nanos / each.retry().attempts()
                                         < (double) each.connections().waitNanos());
     }
-
 
     private MeasuredRange count(double value) {
         double noise = DEVIATIONS * Math.sqrt(value * weight);
@@ -290,7 +297,6 @@ List<Double> ends =
     private static MeasuredRange around(double value, double factor, double slack) {
         return new MeasuredRange(Math.max(0, (value - slack) / factor), value * factor + slack);
     }
-
 
     double value(MetricKey key) {
         return Objects.requireNonNullElse(measures.value(key), 0.0);

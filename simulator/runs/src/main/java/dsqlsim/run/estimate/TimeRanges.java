@@ -19,9 +19,12 @@ record TimeRanges(Scenario scenario, Measures measures, SampleGaps gaps) {
     MeasuredRange range(MetricKey of, double uncertain) {
         double heartbeat =
                 of.name() == MetricName.READ_WAIT ? scenario.settings().scale().heartbeatNanos() / 1e9 : 0;
-        double slack = heartbeat + (of.statistic() == TimeStatistic.MEAN ? uncertain * longest(of) * MetricRanges.ERROR : 0);
+        double slack =
+                heartbeat + (of.statistic() == TimeStatistic.MEAN ? uncertain * longest(of) * MetricRanges.ERROR : 0);
         // A percentile jumps if the requests of an outage make up about as much as its tail.
-        double factor = of.statistic() == TimeStatistic.P50 ? MetricRanges.STEADY_ERROR : MetricRanges.ERROR * MetricRanges.ERROR;
+        double factor = of.statistic() == TimeStatistic.P50
+                ? MetricRanges.STEADY_ERROR
+                : MetricRanges.ERROR * MetricRanges.ERROR;
         double tail = tail(of.statistic());
         double shift = uncertain / tail;
         double least = withTails(of, MetricRanges.ERROR + shift).least() / factor - slack;
@@ -36,8 +39,7 @@ record TimeRanges(Scenario scenario, Measures measures, SampleGaps gaps) {
 
     /** Returns the longest time in the series of a mean. Each uncertain time can be that long. */
     private double longest(MetricKey mean) {
-        return measures.range(mean.named(mean.name(), TimeStatistic.MAX))
-                .least();
+        return measures.range(mean.named(mean.name(), TimeStatistic.MAX)).least();
     }
 
     private MeasuredRange withTails(MetricKey of, double factor) {
@@ -45,7 +47,8 @@ record TimeRanges(Scenario scenario, Measures measures, SampleGaps gaps) {
     }
 
     /** Returns the share of the times above a percentile. A mean counts as p90. */
-    private static double tail(TimeStatistic statistic) { return statistic == TimeStatistic.P50 ? 0.5 : statistic == TimeStatistic.P99 ? 0.01 : 0.1;
+    private static double tail(TimeStatistic statistic) {
+        return statistic == TimeStatistic.P50 ? 0.5 : statistic == TimeStatistic.P99 ? 0.01 : 0.1;
     }
 
     private Optional<Distribution> randomLag() {

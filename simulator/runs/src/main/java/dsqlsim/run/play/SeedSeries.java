@@ -1,12 +1,14 @@
 package dsqlsim.run.play;
 
+import dsqlsim.report.Confirmation;
+
 /**
  * The seeds of the runs that are judged together. Random faults that spare one of these runs are tested by the others.
  *
  * @param first the seed from which those of the replications are derived
  * @param known false if the caller chooses the other seeds, so that these only represent them
  * @param ofStudy true if a study chooses the seeds. Doubts about chance do not apply to its runs.
- * @param confirmed true if a confirmation follows. The run then reads its limits, and leaves the doubts about chance to it.
+ * @param confirmed true if a confirmation follows. The run then reads its limits, and has no doubt about chance.
  */
 public record SeedSeries(long first, int count, boolean known, boolean ofStudy, boolean confirmed) {
     /** Represents the seeds of a property test. */
@@ -25,8 +27,8 @@ public record SeedSeries(long first, int count, boolean known, boolean ofStudy, 
         return Experiment.seedOf(first, replication);
     }
 
-    /** Returns this series as one that a confirmation follows. */
+    /** Returns this series together with the runs of its confirmation. */
     public SeedSeries confirming() {
-        return new SeedSeries(first, count, known, ofStudy, true);
+        return new SeedSeries(first, Math.max(count, Confirmation.ENOUGH_RUNS), known, ofStudy, true);
     }
 }

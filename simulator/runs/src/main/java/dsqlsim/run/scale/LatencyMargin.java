@@ -24,16 +24,15 @@ public final class LatencyMargin {
 
     /** Returns the lowest positive limit that an expectation sets on the downtime of a fault; {@code Long.MAX_VALUE} without one. */
     public static long expectedNanos(Scenario scenario, String fault) {
-        return lowestLimit(scenario.expectations().stream()
-                .filter(each ->
-                        each.period().covers(fault)));
+        return lowestLimit(
+                scenario.expectations().stream().filter(each -> each.period().covers(fault)));
     }
 
     private static long lowestLimit(Stream<Limit> expectations) {
         return expectations
                 .filter(each -> each.kind() == MetricKind.DOWNTIME && each.bound() > 0 && each.isUpperBound())
-.mapToLong(each -> Math.round(each.bound() * 1e9))
-.reduce(Long.MAX_VALUE, Math::min);
+                .mapToLong(each -> Math.round(each.bound() * 1e9))
+                .reduce(Long.MAX_VALUE, Math::min);
     }
 
     /** Returns true if an objective or an expectation limits the downtime of a fault to less than a second. */

@@ -86,8 +86,12 @@ final class LoadSearch {
         optimistic = scenario.topology().design().family() == Family.DSQL;
         double served = scenario.settings().number("measure.served-share");
         double rtoSeconds = DoubleStream.concat(
-                scenario.failureObjectives().stream().filter(each -> each.rtoNanos() >= 0).mapToDouble(each -> each.rtoNanos() / 1e9),
-                scenario.expectations().stream().filter(Limit::limitsDowntime).mapToDouble(Limit::bound))
+                        scenario.failureObjectives().stream()
+                                .filter(each -> each.rtoNanos() >= 0)
+                                .mapToDouble(each -> each.rtoNanos() / 1e9),
+                        scenario.expectations().stream()
+                                .filter(Limit::limitsDowntime)
+                                .mapToDouble(Limit::bound))
                 .map(each -> Math.max(1, each))
                 .min()
                 .orElse(Double.POSITIVE_INFINITY);

@@ -125,7 +125,14 @@ final class ExpectationParser {
         double number = verdict ? 1 : number(yaml, metric, value);
         String phase = phase(yaml, metric, matcher.group(5));
         MetricKey key = metric.key().about(arguments).in(MetricPeriod.parse(phase));
-        return new Limit(StatedLimit.expectation(text), key, comparator, number, metric.unit().symbol(), verdict ? value : null, yaml.line());
+        return new Limit(
+                StatedLimit.expectation(text),
+                key,
+                comparator,
+                number,
+                metric.unit().symbol(),
+                verdict ? value : null,
+                yaml.line());
     }
 
     private List<String> arguments(Cursor yaml, Metric metric, String given) {

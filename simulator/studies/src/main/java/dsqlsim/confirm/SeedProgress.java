@@ -1,0 +1,10 @@
+package dsqlsim.confirm;
+
+/** Receives the progress of a confirmation. Several threads can call it. */
+@FunctionalInterface
+public interface SeedProgress {
+    SeedProgress NONE = (_, _) -> {};
+
+    /** Both numbers include the stated runs. They can fall, because discarded copies no longer count. */
+    void accept(int finishedRuns, int plannedRuns);
+}
