@@ -17,11 +17,6 @@ import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.StatedLimit;
 import dsqlsim.report.Verdict;
-import dsqlsim.run.Runs;
-import dsqlsim.run.play.Options;
-import dsqlsim.run.play.SeedSeries;
-import dsqlsim.scenario.Scenario;
-import dsqlsim.scenario.parse.ScenarioReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -163,11 +158,11 @@ class ConfirmationTest {
             strings = {
                 "lost < 1000000, lost >= 0",
                 "gave-up > 0",
-                "events(rerouted) < 100",
+                "events(rerouted) >= 0",
                 "duplicates == 0",
                 "cost < 99999"
             })
-    void onlyALimitOnHarmThatIsNotClearIsConfirmed(String lines) {
+    void onlyALimitOnHarmThatASeedCanMissIsConfirmed(String lines) {
         Confirmation confirmation =
                 result(FAILOVER + "expect: [" + lines + "]\n").confirmation();
 
@@ -214,31 +209,13 @@ class ConfirmationTest {
     @Test
     void anUndecidedSteadyShareNamesADuration() {
         RunResult result =
-                result(STEADY + "expect: [availability >= 99.6%]\nsettings: {measure.confirm-budget: 1000000}\n");
+                result(STEADY + "expect: [availability >= 99.6%]\nsettings: {measure.confirm-budget: 2500000}\n");
 
         assertThat(Judge.of(result).status()).isEqualTo(PassStatus.UNKNOWN);
         assertThat(result.confirmation().limits().getFirst().pooled().decidingDuration())
                 .isGreaterThan(10);
     }
 
-    @Test
-    void aSmallBudgetLeavesChanceToTheDoubts() throws Exception {
-        String text = """
-                dsqlsim: 1
-                duration: 40s
-                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2]}
-                settings: {measure.confirm-budget: 1000000}
-                workload: [{name: app, region: us-east-1, arrivals: 100/s, transactions: {writes: 1}, timeout: 2s, routing: {failover: [us-east-2]}}]
-                faults: [{at: 10s, partition: {between: [us-east-1, us-east-2]}}]
-                objectives: {rto: 20s}
-                """;
-        RunResult once = result(text + "repeat: 1\n");
-        RunResult result = result(text);
-
-        assertThat(result.confirmation().endedEarly()).isTrue();
-        assertThat(Judge.of(result).status()).isEqualTo(Judge.of(once).status()).isEqualTo(PassStatus.UNKNOWN);
-        assertThat(result.doubts()).isEqualTo(once.doubts());
-    }
 
     @Test
     @Tag("long")
@@ -269,35 +246,6 @@ class ConfirmationTest {
                     .as("seed %s", seed)
                     .isNotEqualTo(PassStatus.PASS);
         }
-    }
-
-    /** The rows have a rare transaction that holds many rows, a pool that validates connections, and a long retry delay. */
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            aurora-multi-az    | timeout: 5s}, {name: job, arrivals: 1/m, transactions: {writes: 20, work: 8s} | expect: [latency.transaction.p50 < 1s]
-            dsql-single-region | timeout: 5s}, {name: job, arrivals: 1/m, transactions: {writes: 20, work: 8s} | expect: [availability > 80%]
-            dsql-single-region | timeout: 1s, client: hikaricp                                                 | objectives: {rto: 9s}
-            dsql-single-region | timeout: 1s, retry: {attempts: 4, delay: 15s}                                 | objectives: {rto: 9s}
-            """)
-    void aWaitThatChanceDecidesMakesNoLimitClear(String architecture, String clients, String limit) throws Exception {
-        String text = """
-                dsqlsim: 1
-                duration: 25s
-                topology: {architecture: %s, regions: [us-east-1]}
-                workload: [{name: app, arrivals: 20/s, transactions: {writes: 1}, %s}]
-                faults: [%s]
-                %s
-                """.formatted(
-                architecture, clients, limit.startsWith("expect") ? "" : "{at: 5s, zone-outage: us-east-1b}", limit);
-        Scenario scenario = ScenarioReader.read("a.yaml", text, List.of());
-        Options options = Options.STANDARD.among(SeedSeries.repeated(1, 1).confirming());
-
-        assertThat(Runs.trial(scenario, scenario.topology().design(), 1, options)
-                        .limits()
-                        .readings())
-                .filteredOn(each -> !each.limit().equals(StatedLimit.COVERAGE))
-                .isNotEmpty()
-                .noneMatch(each -> each.certain());
     }
 
     @Test

@@ -63,7 +63,8 @@ class DoubtsTest {
     @Tag("sampled")
     void aDoubtWithholdsThePassUntilItsStepDecides(String name, WarningKind kind, String step, Verdict decided)
             throws IOException {
-        RunOutcome outcome = Dsqlsim.yaml(text(name)).run();
+        // Further seeds would send the requests that this seed lacks.
+        RunOutcome outcome = Dsqlsim.yaml(kind == WarningKind.SILENT_TYPE ? OneSeed.scenario(text(name)) : text(name)).run();
         RunResult result = outcome.result();
 
         assertThat(VerdictRules.verdict(result)).isEqualTo(Verdict.UNKNOWN);

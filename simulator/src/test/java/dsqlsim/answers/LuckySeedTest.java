@@ -80,7 +80,7 @@ class LuckySeedTest {
                 + lucky.get(PassStatus.PASS) + "\nLucky and unknown: "
                 + lucky.get(PassStatus.UNKNOWN) + "\nSound and unknown: " + sound.get(Verdict.UNKNOWN)
                 + "\nSound and missed: " + sound.get(Verdict.MISSED));
-        Rate.atMost(0.05, "lucky seeds that pass", count(lucky, PassStatus.PASS), total(lucky));
+        Rate.atMost(0.02, "lucky seeds that pass", count(lucky, PassStatus.PASS), total(lucky));
         Rate.atMost(0.10, "lucky seeds that are UNKNOWN", count(lucky, PassStatus.UNKNOWN), total(lucky));
         Rate.atLeast(0.95, "sound limits that pass", count(sound, Verdict.MET), total(sound));
     }

@@ -46,6 +46,9 @@ public record FaultEvidence(
         /** The objective has {@code recover: before-repair}, and only the repair ended the outage. */
         @JsonProperty("waited-for-repair")
         WAITED_FOR_REPAIR,
+        /** A random fault had no effect with this seed. Other seeds of the series test it, so this run is a valid sample. */
+        @JsonProperty("spared-seed")
+        SPARED_SEED,
         /** The run is an estimate, and the exact run can give another verdict on the RTO. */
         @JsonProperty("estimated-rto")
         ESTIMATED_RTO,

@@ -54,7 +54,7 @@ class FidelityLadderTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             VERDICT    | -       | .1v  | .1  | MET    | S SEEDS* 1, S SEEDS 19
-            VERDICT    | -       | .6   | .6  | MET    | S SEEDS* 36, F CLOSE 1
+            VERDICT    | -       | .6   | .6  | MET    | S SEEDS* 20, F CLOSE 1
             VERDICT    | -       | 3    | 3   | MISSED | S SEEDS* 2
             VERDICT    | -       | 1.2  | 1.2 | MISSED | S SEEDS* 2, F CLOSE 1
             VERDICT    | -       | 1.2  | .9  | MET    | S SEEDS* 2, F CLOSE 1, F SEEDS* 36
@@ -66,7 +66,7 @@ class FidelityLadderTest {
             VERDICT    | -       | 1.2c | 3c  | MISSED | S SEEDS* 2
             VERDICT    | -       | 3c 0v | 0  | MET    | S SEEDS* 56
             MARGIN     | -       | 0 2 0 | .1 | MISSED | S SEEDS* 2
-            MARGIN     | -       | .6   | 2   | MISSED | S SEEDS* 36, F CLOSE 1
+            MARGIN     | -       | .6   | 2   | MISSED | S SEEDS* 20, F CLOSE 1
             FIRST_LOOK | .9      | 3    | 3   | MET    | L SEEDS* 1
             SCREENING  | .1 3    | 3    | 3   | MET    | L SEEDS* 1
             SCREENING  | .9v     | 3    | 3   | MET    | L SEEDS* 1, L CLOSE 3

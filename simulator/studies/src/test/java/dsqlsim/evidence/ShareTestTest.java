@@ -9,12 +9,14 @@ import dsqlsim.parallel.Tasks;
 import dsqlsim.random.Randomness;
 import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
+import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The error rates of the test, on failures whose miss rate is known. */
@@ -120,5 +122,16 @@ class ShareTestTest {
         assertThat(tested(1, number -> number == 19 ? violation : run(Verdict.MET, false))
                         .verdict())
                 .isEqualTo(Verdict.MISSED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.63, 0.65, 20", "0.91, 0.92, 36", "0.3, 0.65, 36"})
+    void runsThatLieCloseTogetherAndFarFromTheLimitPassAtTwenty(double least, double most, int runs) {
+        List<RunSample> samples = IntStream.range(0, 50)
+                .mapToObj(i -> new RunSample(Verdict.MET, i % 2 == 0 ? least : most, CauseKind.OTHER, false, true, null))
+                .toList();
+        ShareTest test = new ShareTest(0.95, 1, samples);
+        assertThat(test.verdict()).isEqualTo(Verdict.MET);
+        assertThat(test.runs()).isEqualTo(runs);
     }
 }

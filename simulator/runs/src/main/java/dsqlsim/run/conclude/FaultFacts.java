@@ -60,7 +60,12 @@ final class FaultFacts {
                 .withDetail(detail -> detail.exposure(exposure(index, fault))
                         .failingLoad(failing)
                         .plannedEnd(plannedEnd(index, fault))));
-        return index < 0 ? whole : withRepair(scenario.faults().get(index), whole);
+        if (index < 0) {
+            return whole;
+        }
+        Fault stated = scenario.faults().get(index);
+        boolean spared = whole.noEffect() != null && UntestedFaults.isTestedByOtherRuns(run, stated, true);
+        return withRepair(stated, spared ? whole.withGap(EvidenceGap.SPARED_SEED) : whole);
     }
 
     /** Applies the key {@code recover} of a fault's objective. */

@@ -83,7 +83,7 @@ final class UntestedFaults {
      * Returns true if a random fault that tested nothing in this run is tested by other runs of its series. Such a run is a valid sample.
      * The injections follow from the seeds, so one is enough, unless it can miss every node or the seeds are not known.
      */
-    private static boolean isTestedByOtherRuns(FinishedRun run, Fault fault, boolean missedNodes) {
+    static boolean isTestedByOtherRuns(FinishedRun run, Fault fault, boolean missedNodes) {
         Scenario scenario = run.scenario();
         SeedSeries series = run.options().series() != null
                 ? run.options().series()
