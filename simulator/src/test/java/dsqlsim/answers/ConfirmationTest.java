@@ -209,7 +209,7 @@ class ConfirmationTest {
     @Test
     void anUndecidedSteadyShareNamesADuration() {
         RunResult result =
-                result(STEADY + "expect: [availability >= 99.6%]\nsettings: {measure.confirm-budget: 2500000}\n");
+                result(STEADY + "expect: [availability >= 99.6%]\nsettings: {measure.confirm-budget: 3000000}\n");
 
         assertThat(Judge.of(result).status()).isEqualTo(PassStatus.UNKNOWN);
         assertThat(result.confirmation().limits().getFirst().pooled().decidingDuration())

@@ -146,7 +146,7 @@ final class SeedSample {
 
     /** Returns the runs that explain why a limit did not pass, the worst first. A steady figure that is undecided has none. */
     List<WorstSeed> worstSeeds(ConfirmedLimit limit) {
-        if (limit.pooled() != null && limit.verdict() == Verdict.UNKNOWN) {
+        if (limit.missed() + limit.unknown() == 0 || (limit.pooled() != null && limit.verdict() == Verdict.UNKNOWN)) {
             return List.of();
         }
         return tests.stream()
