@@ -55,7 +55,7 @@ final class ComparedOption {
                 fit.fits(),
                 "--as: " + fit.architecture().name() + " does not fit " + written.name() + ": " + fit.reason());
         String region = parts.length == 1 ? null : parts[1];
-        List<String> regions = fit.scenario().topology().places().fullRegionNames();
+        List<String> regions = fit.scenario().serviceRegions();
         boolean known = regions.stream().anyMatch(each -> each.equalsIgnoreCase(region));
         // The faults of a system with one region are already there.
         Optional<Scenario> moved = StruckScenario.failing(fit, known && regions.size() == 1 ? null : region);

@@ -7,6 +7,7 @@ import dsqlsim.yaml.Shape;
 import dsqlsim.yaml.ShapeKind;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Values of the language that need more than {@code yaml} knows. */
 public final class Shapes {
@@ -35,6 +36,15 @@ public final class Shapes {
                 known.fallback(),
                 known.schema(),
                 known.words());
+    }
+
+    /** One of some names, or any region of AWS. */
+    public static Shape<String> anyRegion(List<String> names) {
+        Shape<String> any = region(Stream.concat(names.stream(), AwsRegion.all().stream().map(AwsRegion::name))
+                .distinct()
+                .toList());
+        String expected = Shape.known(names).expected() + " or another region that 'dsqlsim regions' lists";
+        return new Shape<>(any.kind(), expected, any.read(), any.fallback(), any.schema(), any.words());
     }
 
     private static Optional<Distribution> distribution(String text) {

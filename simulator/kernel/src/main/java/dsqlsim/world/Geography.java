@@ -8,12 +8,13 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The places of a system, and their names: the full regions first, each with its zones, and last a witness if there is one, which
- * holds journal replicas only.
+ * The places of a system, and their names. The full regions come first, each with its zones. A witness, which holds only journal
+ * replicas, follows them. The regions that hold only clients come last.
  *
  * @param witness its number, or -1
+ * @param clientRegions the regions that have clients but no endpoint. The witness can be one of them.
  */
-public record Geography(List<Region> regions, int witness) {
+public record Geography(List<Region> regions, int witness, List<String> clientRegions) {
 
     /** A region and its zones by name. */
     public record Region(String name, List<String> zones) {
@@ -33,6 +34,12 @@ public record Geography(List<Region> regions, int witness) {
 
     public Geography {
         regions = List.copyOf(regions);
+        clientRegions = List.copyOf(clientRegions);
+    }
+
+    /** Places whose clients are all in full regions. */
+    public Geography(List<Region> regions, int witness) {
+        this(regions, witness, List.of());
     }
 
     /** Full regions, and a witness of three zones unless its name is null. */
@@ -48,7 +55,12 @@ public record Geography(List<Region> regions, int witness) {
 
     /** How many regions have endpoints and storage. */
     public int fullRegions() {
-        return witness < 0 ? regions.size() : regions.size() - 1;
+        return witness < 0 ? regions.size() - clientRegions.size() : witness;
+    }
+
+    /** Returns the size of an array that has an entry for each region that can host clients. */
+    public int hostRegions() {
+        return clientRegions.isEmpty() ? fullRegions() : regions.size();
     }
 
     public int zones(int region) {
@@ -68,6 +80,11 @@ public record Geography(List<Region> regions, int witness) {
     /** The full regions. */
     public List<String> fullRegionNames() {
         return regionNames().subList(0, fullRegions());
+    }
+
+    /** Returns the full regions and the {@link #clientRegions}. */
+    public List<String> hostRegionNames() {
+        return regionNames().stream().filter(this::hostsClients).toList();
     }
 
     /** Every region. */
@@ -93,18 +110,23 @@ public record Geography(List<Region> regions, int witness) {
     /** True if a region is there, and has endpoints and storage. */
     public boolean isFullRegion(String name) {
         int index = regionIndex(name);
-        return index >= 0 && index != witness;
+        return index >= 0 && index < fullRegions();
     }
 
-    /** The zones of a full region; nobody chooses among those of a witness. */
+    /** Returns true for a full region, and for one of the {@link #clientRegions}. */
+    public boolean hostsClients(String name) {
+        return isFullRegion(name) || clientRegions.contains(name);
+    }
+
+    /** Returns the zones of a region. Those of a witness without clients cannot be named. */
     public List<String> zoneNames(String region) {
-        return isFullRegion(region) ? regions.get(regionIndex(region)).zones() : List.of();
+        return hostsClients(region) ? regions.get(regionIndex(region)).zones() : List.of();
     }
 
-    /** Every place that can be named: the regions, then the zones of the full ones. */
+    /** Every place that can be named: the regions, then their zones. */
     public List<String> placeNames() {
         Set<String> names = new LinkedHashSet<>(regionNames());
-        fullRegionNames().forEach(each -> names.addAll(zoneNames(each)));
+        hostRegionNames().forEach(each -> names.addAll(zoneNames(each)));
         return List.copyOf(names);
     }
 
@@ -120,9 +142,9 @@ public record Geography(List<Region> regions, int witness) {
         return !regionNames().contains(place);
     }
 
-    /** The places that may fail on their own: regions, or the zones of a single one. */
+    /** The database's places that may fail on their own: regions, or the zones of a single one. */
     public List<String> failureDomains() {
-        return fullRegions() > 1 ? regionNames() : regions.get(0).zones();
+        return fullRegions() > 1 ? database().regionNames() : regions.get(0).zones();
     }
 
     // ---- others
@@ -130,6 +152,19 @@ public record Geography(List<Region> regions, int witness) {
     /** The same full regions with another witness, or with none if that is null. */
     public Geography withWitness(String name) {
         return of(regions.subList(0, fullRegions()), name);
+    }
+
+    /** Returns the places of the database, without the {@link #clientRegions}. */
+    public Geography database() {
+        return clientRegions.isEmpty() ? this : new Geography(regions.subList(0, Math.max(fullRegions(), witness + 1)), witness);
+    }
+
+    /** Returns the places of the database with clients in some regions. A region that the database lacks gets three zones. */
+    public Geography withClientsIn(List<String> names) {
+        List<String> remote = names.stream().filter(each -> !isFullRegion(each)).distinct().toList();
+        List<Region> all = new ArrayList<>(database().regions);
+        remote.stream().filter(each -> !each.equals(witnessName())).forEach(each -> all.add(Region.of(each, 3)));
+        return new Geography(all, witness, remote);
     }
 
     /** The first region alone. */

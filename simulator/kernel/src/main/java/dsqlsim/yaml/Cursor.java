@@ -78,6 +78,14 @@ public abstract class Cursor {
         return list(parser);
     }
 
+    /**
+     * Returns the scalars at a path of keys below this value, for a section that is read before the one that defines a name. A list on
+     * the path stands for each of its elements. This reports no problem, and adds nothing to the schema.
+     */
+    public List<String> peek(String... path) {
+        return List.of();
+    }
+
     /** The line of the file, from 1; 0 where there is none. */
     public abstract int line();
 

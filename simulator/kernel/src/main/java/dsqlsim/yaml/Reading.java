@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -224,6 +225,19 @@ final class Reading extends Cursor {
     @Override
     void markDefault() {
         node.ifPresent(pass.defaults::add);
+    }
+
+    @Override
+    public List<String> peek(String... path) {
+        Stream<Node> found = node.stream();
+        for (String key : path) {
+            found = found.flatMap(each -> each instanceof SequenceNode list ? list.getValue().stream() : Stream.of(each))
+                    .flatMap(each -> each instanceof MappingNode map ? map.getValue().stream() : Stream.empty())
+                    .filter(entry -> pass.key(entry).equals(key))
+                    .map(NodeTuple::getValueNode);
+        }
+        return found.flatMap(each -> each instanceof ScalarNode scalar ? Stream.of(scalar.getValue()) : Stream.empty())
+                .toList();
     }
 
     @Override

@@ -51,7 +51,7 @@ final class HealthChecks {
         this.workload = workload;
         spec = fleets.get(0).spec();
         String prefix = spec.name() + ".";
-        Respondent[] pages = new Respondent[world.geography().fullRegions()];
+        Respondent[] pages = new Respondent[world.geography().hostRegions()];
         boolean[] checked = new boolean[pages.length];
         for (RegionalFleet fleet : fleets) {
             ProbedFleet each = new ProbedFleet(fleet, probed.size());

@@ -25,7 +25,7 @@ final class InstanceGrid {
     InstanceGrid(World world, boolean withBalancers) {
         this.world = world;
         Geography places = world.geography();
-        hosts = new ClientSite[places.fullRegions()][];
+        hosts = new ClientSite[places.hostRegions()][];
         users = new ClientSite[hosts.length];
         balancers = withBalancers ? new ClientSite[hosts.length][] : null;
         simulated = new int[hosts.length];

@@ -233,7 +233,7 @@ public record RandomFaults(
 
         /** A zone in the unit; the witness has none that the design would see. */
         private static Target zone(Target unit, Geography places, long bits) {
-            List<String> zones = places.zoneNames(unit.region());
+            List<String> zones = places.database().zoneNames(unit.region());
             return unit.zone() != null || zones.isEmpty() ? unit : Target.zone(unit.region(), pick(zones, bits));
         }
 

@@ -138,7 +138,7 @@ public final class Targets {
     /** Returns the end of an error message that names a valid zone, in the target's region if that has clients. */
     static String exampleZone(Target target, FaultScope scope) {
         Geography places = scope.topology().places();
-        boolean inRegion = target.region() != null && places.isFullRegion(target.region());
+        boolean inRegion = target.region() != null && places.hostsClients(target.region());
         String region = inRegion ? target.region() : places.regionName(0);
         return "; a valid zone is " + places.zoneNames(region).getFirst();
     }

@@ -37,7 +37,7 @@ public record Plug(String what, String label, String fault) {
             }
         }
         leaders(scenario.topology(), all);
-        for (String region : places.fullRegionNames()) {
+        for (String region : places.hostRegionNames()) {
             for (String zone : places.zoneNames(region)) {
                 all.add(new Plug("Zone", zone + " loses power", "zone-outage: " + zone));
             }

@@ -8,6 +8,7 @@ import dsqlsim.fault.Partition;
 import dsqlsim.fault.Target;
 import dsqlsim.ledger.Settings;
 import dsqlsim.random.Distribution;
+import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,24 +41,24 @@ public record FailureRate(String kind, Action action, double perYear, Distributi
     }
 
     /** The zones, regions and links of a topology, as often as the ledger has it. */
-    static List<FailureRate> usual(Topology topology, Settings settings) {
+    static List<FailureRate> usual(Topology topology, List<WorkloadSpec> workloads, Settings settings) {
         List<FailureRate> all = new ArrayList<>();
         for (String kind : OF_PLACES) {
             double perYear = settings.number(rate(kind));
             if (perYear > 0) {
                 Distribution lasts = settings.distribution(time(kind));
                 boolean assumed = !settings.stated(rate(kind)) || !settings.stated(time(kind));
-                everywhere(kind, topology)
+                everywhere(kind, topology, workloads)
                         .forEach(each -> all.add(new FailureRate(kind, each, perYear, lasts, 0, assumed)));
             }
         }
         return all;
     }
 
-    /** A kind of {@link #OF_PLACES} at each of its places: zones, full regions, or the links between two of them. */
-    public static List<Action> everywhere(String kind, Topology topology) {
+    /** A kind of {@link #OF_PLACES} at each of its places: the zones or regions of the database and the applications, or the links between those regions. */
+    public static List<Action> everywhere(String kind, Topology topology, List<WorkloadSpec> workloads) {
         List<Action> all = new ArrayList<>();
-        List<String> regions = topology.places().fullRegionNames();
+        List<String> regions = WorkloadSpec.serviceRegions(topology.places(), workloads);
         for (int i = 0; i < regions.size(); i++) {
             String region = regions.get(i);
             if (kind.equals(REGION)) {

@@ -50,7 +50,7 @@ public final class Rules {
         this.scenario = scenario;
         Topology whole = scenario.topology();
         boolean dsql = whole.design().family() == Family.DSQL;
-        topology = dsql && !whole.design().span().several() ? whole.home() : whole;
+        topology = dsql && !whole.design().span().several() ? whole.home() : whole.in(whole.places().database());
         new RegionRule(scenario)
                 .unknownPair()
                 .ifPresent(pair -> broken.add(new BrokenRule(
@@ -275,7 +275,7 @@ public final class Rules {
 
         /** True if the topology has a witness that is nearer to a peer than the other peer is. */
         boolean hasNearWitness() {
-            List<String> all = topology.places().regionNames();
+            List<String> all = topology.places().database().regionNames();
             return all.size() == 3
                     && topology.places().fullRegionNames().size() == 2
                     && Math.min(oneWay(all.get(0), all.get(2)), oneWay(all.get(1), all.get(2)))
@@ -283,7 +283,7 @@ public final class Rules {
         }
 
         long farthestOneWay() {
-            List<String> all = topology.places().regionNames();
+            List<String> all = topology.places().database().regionNames();
             long farthest = withinRegion();
             for (int i = 0; i < all.size(); i++) {
                 for (int j = 0; j < i; j++) {
@@ -392,7 +392,8 @@ public final class Rules {
         }
 
         private List<String> dsqlRegions() {
-            return scenario.topology().design().span().witness() ? regions : regions.subList(0, 1);
+            Topology topology = scenario.topology();
+            return topology.design().span().witness() ? topology.places().database().regionNames() : regions.subList(0, 1);
         }
 
         /** Returns a clause if AWS offers no such DSQL cluster in one of these regions. */

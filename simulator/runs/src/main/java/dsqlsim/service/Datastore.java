@@ -47,7 +47,7 @@ public final class Datastore {
         this.promotion = settings.distribution("cache.promotion-time");
         this.key = Randomness.key(world.seed(), "cache");
         this.lag = new OrderedLag(settings.distribution("cache.replication-lag"), Randomness.key(key, "lag"));
-        int regions = world.geography().fullRegions();
+        int regions = world.geography().hostRegions();
         this.clusters = new CacheCluster[regions];
         this.sites = new CacheSite[regions];
         for (int region = 0; region < regions; region++) {

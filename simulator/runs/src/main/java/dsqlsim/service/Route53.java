@@ -139,7 +139,11 @@ public final class Route53 {
     }
 
     private long distance(int from, int to) {
-        return from == to ? 0 : 1 + world.nominalDelay(pages[from], pages[to]);
+        // A region without an endpoint has no page, but it has the sites of its clients.
+        Node origin = from < pages.length
+                ? pages[from]
+                : world.nodes().stream().filter(each -> each.region == from).findFirst().orElseThrow();
+        return from == to ? 0 : 1 + world.nominalDelay(origin, pages[to]);
     }
 
     /** The answer to a record's name now. */
@@ -198,7 +202,7 @@ public final class Route53 {
         add(stale, endpoints, 1);
         return () -> {
             add(stale, endpoints, -1);
-            for (int endpoint = 0; endpoint < endpoints.length; endpoint++) {
+            for (int endpoint = 0; endpoint < stale.length; endpoint++) {
                 if (endpoints[endpoint]) {
                     servers.publish(endpoint);
                 }

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 
 /**
  * The system of a user's scenario, as part of the scenario that {@code decide} runs. A workload with {@code application} stays as it is.
- * Any other is split equally over the regions, and gets the routing of {@code decide} and the parts of a client that it does not state.
+ * Any other is split equally over the regions, unless it runs outside the database's regions. It gets the routing of {@code decide} and the parts of a client that it does not state.
  */
 public final class OwnWorkload {
     static final long TIMEOUT_NANOS = 2_000_000_000L;
@@ -126,8 +126,10 @@ public final class OwnWorkload {
                 sections.list("workload").add(renaming.inPlaces(whole(workload, client)));
                 continue;
             }
-            for (int region = 0; region < regions.size(); region++) {
-                part(workload, regions, region, failover, client).ifPresent(sections.list("workload")::add);
+            List<String> homes = isSplit(workload) ? regions : List.of(workload.region());
+            for (int index = 0; index < homes.size(); index++) {
+                YamlMap routing = failover ? routing(homes.get(index), regions) : new YamlMap().flow();
+                part(workload, homes, index, routing, client).ifPresent(sections.list("workload")::add);
             }
         }
         SYSTEM_KEYS.forEach(key -> sections.put(key, renaming.in(own.get(key))));
@@ -143,12 +145,23 @@ public final class OwnWorkload {
         VerdictScope.unjudgedExpectations(source)
                 .forEach(each -> sections.list("caveats").add(each + "."));
         renaming.sentences().forEach(each -> sections.list("caveats").add(each));
-        if (source.workloads().stream().anyMatch(each -> each.application() == null)) {
+        if (source.workloads().stream().anyMatch(this::isSplit)) {
             sections.list("caveats")
                     .add(
                             "decide splits each workload without 'application' equally over the regions, and lets its clients fail over to the others. 'assess' and 'compare' use their own regions and routing, and can give another verdict.");
         }
         return sections;
+    }
+
+    private boolean isSplit(WorkloadSpec workload) {
+        return workload.application() == null && topology().places().isFullRegion(workload.region());
+    }
+
+    /** Clients in a region without an endpoint use the nearest one by default. */
+    private YamlMap routing(String region, List<String> regions) {
+        return regions.contains(region)
+                ? DecisionFile.routing(region, regions)
+                : new YamlMap().flow().put("failover", NearbyRegions.byDistance(region, regions, source.settings()));
     }
 
     private YamlMap whole(WorkloadSpec workload, List<String> client) {
@@ -166,7 +179,7 @@ public final class OwnWorkload {
 
     /** Returns the share of a workload in one region; empty if none of its clients is there. */
     private Optional<YamlMap> part(
-            WorkloadSpec workload, List<String> regions, int index, boolean failover, List<String> client) {
+            WorkloadSpec workload, List<String> regions, int index, YamlMap routing, List<String> client) {
         String region = regions.get(index);
         YamlMap fields =
                 new YamlMap().put("name", workload.name() + "-from-" + region).put("region", region);
@@ -184,7 +197,6 @@ public final class OwnWorkload {
         } else {
             fields.put("arrivals", number(perSecond(workload) / regions.size()) + "/s");
         }
-        YamlMap routing = failover ? DecisionFile.routing(region, regions) : new YamlMap().flow();
         if (own.get("routing") instanceof YamlMap stated) {
             routing.put("by", stated.get("by")).put("reads", stated.get("reads"));
         }

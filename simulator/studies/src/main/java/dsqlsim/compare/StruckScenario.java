@@ -1,7 +1,6 @@
 package dsqlsim.compare;
 
 import dsqlsim.architecture.Architecture;
-import dsqlsim.architecture.Topology;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Fault;
 import dsqlsim.fault.FaultTrait;
@@ -12,20 +11,14 @@ import dsqlsim.refit.Port;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.OrderTypes;
 import dsqlsim.scenario.Scenario;
-import dsqlsim.service.Clusters;
-import dsqlsim.service.Order;
-import dsqlsim.service.Order.ScheduledOrder;
 import dsqlsim.world.Geography;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
- * A scenario whose faults strike one of the full regions.
+ * A scenario whose faults strike one region of the database or of an application.
  *
  * @param region the first that a fault names; null if it makes no difference which is which
  * @param notes what people decide in it that the file does not say, a sentence each
@@ -36,32 +29,27 @@ public record StruckScenario(String region, Scenario scenario, List<String> note
     }
 
     /**
-     * The scenario of a design with each full region struck in turn, first as the file says; what comes out the same is there once.
+     * The scenario of a design with each such region struck in turn, first as the file says; what comes out the same is there once.
      *
      * @param asWritten only as the file says
      */
     static List<StruckScenario> of(Port fit, boolean asWritten) {
         Scenario written = fit.scenario();
-        Topology topology = written.topology();
         List<StruckScenario> strikes = new ArrayList<>();
         List<List<Fault>> seen = new ArrayList<>();
-        boolean matters = !moved(written, new Rotation(topology.places(), 1)).equals(written.faults());
-        int turns = asWritten || !matters ? 1 : topology.places().fullRegions();
-        for (int by = 0; by < turns; by++) {
-            Rotation rotation = new Rotation(topology.places(), by);
-            List<Fault> faults = moved(written, rotation);
+        List<RegionMove> moves = moves(written);
+        boolean matters = moves.stream().anyMatch(each -> !each.faults(written).equals(written.faults()));
+        for (RegionMove move : asWritten || !matters ? moves.subList(0, 1) : moves) {
+            List<Fault> faults = move.faults(written);
             if (!seen.contains(faults)) {
                 seen.add(faults);
-                List<ScheduledOrder> orders = written.around().operations().stream()
-                        .map(rotation::apply)
-                        .toList();
                 // Expectations speak of what the file says.
-                Scenario scenario = by == 0
+                Scenario scenario = strikes.isEmpty()
                         ? written
-                        : written.without(List.of()).facing(faults).answered(orders);
+                        : written.without(List.of()).facing(faults).answered(move.operations(written));
                 OperatorPolicy decisions = OperatorPolicy.in(scenario, fit.architecture());
                 strikes.add(new StruckScenario(
-                        matters ? struck(faults, topology) : null,
+                        matters ? struck(faults, written) : null,
                         retyped(written, decisions.scenario()),
                         decisions.notes()));
             }
@@ -119,50 +107,35 @@ public record StruckScenario(String region, Scenario scenario, List<String> note
         return new OrderTypes(struck).deriving(each -> local.contains(each.id()));
     }
 
-    private static List<Fault> moved(Scenario scenario, Rotation rotation) {
-        return scenario.faults().stream().map(each -> each.moved(rotation)).toList();
+    /** Returns the rotations of the full regions, the first of which changes nothing, and then the moves to and from the others. */
+    private static List<RegionMove> moves(Scenario written) {
+        Geography places = written.topology().places();
+        List<RegionMove> moves = new ArrayList<>();
+        for (int by = 0; by < places.fullRegions(); by++) {
+            moves.add(RegionMove.rotation(places, by));
+        }
+        String first = struck(written.faults(), written);
+        if (first != null && written.faults().stream().allMatch(StruckScenario::needsNoDatabase)) {
+            written.serviceRegions().stream()
+                    .filter(each -> !each.equals(first) && !(places.isFullRegion(each) && places.isFullRegion(first)))
+                    .forEach(each -> moves.add(RegionMove.swap(places, first, each)));
+        }
+        return moves;
     }
 
-    private static String struck(List<Fault> faults, Topology topology) {
+    /** Returns true for a fault of whole zones or regions, and for an order, which a move leaves out. */
+    private static boolean needsNoDatabase(Fault fault) {
+        Disruption type = fault.action().disruption();
+        return FaultTrait.ORDER.holdsFor(fault) || type == Disruption.ZONE || type == Disruption.REGION;
+    }
+
+    private static String struck(List<Fault> faults, Scenario written) {
         return faults.stream()
                 .filter(each -> !(each.action() instanceof Operate))
                 .flatMap(each -> each.action().targets().stream())
                 .map(Target::region)
-                .filter(each -> topology.places().isFullRegion(each))
+                .filter(each -> each != null && written.serviceRegions().contains(each))
                 .findFirst()
                 .orElse(null);
-    }
-
-    /** The names of the full regions moved on by some places, and those of their zones with them. The witness stays. */
-    record Rotation(Geography geography, int by) implements UnaryOperator<Target> {
-        @Override
-        public Target apply(Target target) {
-            if (!geography.isFullRegion(target.region())) {
-                return target;
-            }
-            String region = region(target.region());
-            return target.in(region, target.zone() == null ? null : zone(target, region));
-        }
-
-        private String region(String name) {
-            List<String> all = geography.fullRegionNames();
-            return all.get((all.indexOf(name) + by) % all.size());
-        }
-
-        private String zone(Target target, String region) {
-            List<String> zones = geography.zoneNames(region);
-            return zones.get(geography.zoneNames(target.region()).indexOf(target.zone()) % zones.size());
-        }
-
-        /** Moves the operators' answer to a fault with it, but not the life of clusters. */
-        ScheduledOrder apply(ScheduledOrder step) {
-            Order order = step.order();
-            if (Clusters.ACTIONS.contains(order.action())) {
-                return step;
-            }
-            Map<String, String> parameters = new LinkedHashMap<>(order.parameters());
-            parameters.replaceAll((name, value) -> geography.isFullRegion(value) ? region(value) : value);
-            return step.with(new Order(order.action(), parameters));
-        }
     }
 }

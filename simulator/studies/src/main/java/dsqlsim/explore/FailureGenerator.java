@@ -92,8 +92,12 @@ final class FailureGenerator implements SystemFailures {
                 addServer(cell);
             }
         }
-        addLinks(places.regionNames(), "partition");
-        places.fullRegionNames().forEach(each -> addLinks(places.zoneNames(each), "zone"));
+        addLinks(
+                Stream.concat(places.database().regionNames().stream(), system.serviceRegions().stream())
+                        .distinct()
+                        .toList(),
+                "partition");
+        system.serviceRegions().forEach(each -> addLinks(places.zoneNames(each), "zone"));
         known.addAll(KINDS);
         sources.forEach(each -> targets.add(each.label()));
         for (String each : kinds) {
@@ -226,11 +230,11 @@ final class FailureGenerator implements SystemFailures {
         return COMBINED.contains(kind) ? -COMBINED.indexOf(kind) : KINDS.contains(kind) ? 1 : 2;
     }
 
-    /** Ranks full regions first, then the zone and servers of the first writer, and then the rest. */
+    /** Ranks the regions of the database and the applications first, then the zone and servers of the first writer, and then the rest. */
     private int rank(Fault fault) {
         List<Target> targets = fault.action().targets();
         Target first = targets.get(0);
-        if (targets.size() == 1 && first.isPlace() && first.zone() == null && places.isFullRegion(first.region())) {
+        if (targets.size() == 1 && first.isPlace() && first.zone() == null && system.serviceRegions().contains(first.region())) {
             return 0;
         }
         boolean writer = first.isPlace() ? places.zoneName(0, 0).equals(first.zone()) : first.pick() < 0;
@@ -344,7 +348,7 @@ final class FailureGenerator implements SystemFailures {
         TargetedKind second = new TargetedKind("second-fault", cell.label(), rank(cell.fault()), dice -> {
             Map<String, Object> first = new LinkedHashMap<>(main);
             if (main.get("region-outage") instanceof String region
-                    && places.isFullRegion(region)
+                    && system.serviceRegions().contains(region)
                     && dice.chance("spreads", 0.5)) {
                 first.remove("region-outage");
                 first.put("zone-outage", places.zoneNames(region).get(0));

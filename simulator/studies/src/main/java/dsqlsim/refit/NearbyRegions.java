@@ -34,6 +34,13 @@ public final class NearbyRegions {
         return longest;
     }
 
+    /** Sorts some regions by their round trip from another one. */
+    public static List<String> byDistance(String from, List<String> regions, Settings settings) {
+        return regions.stream()
+                .sorted(Comparator.comparingLong(each -> roundTripNanos(from, List.of(each), settings)))
+                .toList();
+    }
+
     /** Returns some regions, with the nearest other one if there is only one. */
     public static Optional<List<String>> withSecond(List<String> regions, Settings settings) {
         return regions.size() > 1

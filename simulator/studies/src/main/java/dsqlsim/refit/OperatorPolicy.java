@@ -287,7 +287,7 @@ public record OperatorPolicy(Scenario scenario, List<String> notes) {
         String writer = home(scenario);
         for (Fault each : orders(scenario)) {
             String to = ((Operate) each.action()).to().region();
-            boolean elsewhere = scenario.topology().places().fullRegionNames().stream()
+            boolean elsewhere = scenario.serviceRegions().stream()
                     .anyMatch(region -> !region.equals(to) && strikes(scenario, region));
             if (to.equals(writer) && (elsewhere || !each.kind().equals("failover"))) {
                 kept.remove(each);

@@ -9,6 +9,7 @@ import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.YamlMap;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Gives the clients of a file the endpoints and retries that another architecture needs. */
 record PortedClients(Scenario original, Architecture to, List<String> regions) {
@@ -36,6 +37,10 @@ record PortedClients(Scenario original, Architecture to, List<String> regions) {
             } else if (needsFailover(routing)) {
                 addFailover(written.get(i), workload);
                 failover = true;
+            } else if (usesNearest(written.get(i), workload) && !routing.failover().isEmpty()) {
+                // Another endpoint can be the nearest one that serves, so the list needs the former one too.
+                section(written.get(i), "routing")
+                        .put("failover", Stream.concat(Stream.of(routing.home()), routing.failover().stream()).toList());
             }
             if (needsRetries(original, workload, to)) {
                 section(written.get(i), "retry")
@@ -83,8 +88,17 @@ record PortedClients(Scenario original, Architecture to, List<String> regions) {
                     .put("home", workload.routing().home());
         }
         String home = routing.has("home") ? workload.routing().home() : workload.region();
+        List<String> ordered = usesNearest(written, workload)
+                ? NearbyRegions.byDistance(home, regions, original.settings())
+                : regions;
         routing.put(
-                "failover", regions.stream().filter(each -> !each.equals(home)).toList());
+                "failover", ordered.stream().filter(each -> !each.equals(home)).toList());
+    }
+
+    /** Returns true for clients whose region has no endpoint, and whose routing names no home. */
+    private boolean usesNearest(YamlMap written, WorkloadSpec workload) {
+        return !regions.contains(workload.region())
+                && !(written.get("routing") instanceof YamlMap routing && (routing.has("home") || routing.has("weights")));
     }
 
     private static YamlMap section(YamlMap parent, String key) {

@@ -57,8 +57,9 @@ final class PortedFile {
         this.places = original.topology().places();
         this.file = OverrideEdit.fileOf(original);
         moveTopology(regions);
-        moveSettings(
-                regions.stream().filter(each -> !removedRegions.contains(each)).toList());
+        moveSettings(Stream.concat(regions.stream(), places.clientRegions().stream())
+                .filter(each -> !removedRegions.contains(each))
+                .toList());
         edits.addAll(new PortedClients(original, to, regions).write(file));
         removeMissingNames();
         PortedOrders orders = new PortedOrders(original, file);
@@ -88,7 +89,7 @@ final class PortedFile {
         boolean onlyHome = to.family() == Family.DSQL
                 && !to.span().several()
                 && original.settings().text("backup.copy-to").equals("none")
-                && original.workloads().stream().noneMatch(each -> each.runsOutside(home));
+                && original.workloads().stream().noneMatch(each -> each.runsInFurtherRegion(places));
         if (onlyHome) {
             removedRegions.addAll(regions.subList(1, regions.size()));
         }
@@ -104,7 +105,9 @@ final class PortedFile {
         if (!to.span().needsWitness(regions.size())) {
             topology.remove("witness");
             if (witness != null) {
-                removedRegions.add(witness);
+                if (!places.hostsClients(witness)) {
+                    removedRegions.add(witness);
+                }
                 edits.add("does not use the witness " + witness);
             }
         } else if (witness == null) {

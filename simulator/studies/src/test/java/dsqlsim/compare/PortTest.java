@@ -92,7 +92,7 @@ class PortTest {
                 .extracting(RetrySpec::attempts, RetrySpec::conflictsOnly, RetrySpec::retryUnknown)
                 .containsExactly(4, true, false);
         assertThat(clients.routing().failover()).containsExactly("eu-west-2");
-        assertThat(clients.application().ownEndpoint()).isTrue();
+        assertThat(clients.application().standbyEndpoint()).isEqualTo("eu-west-2");
         assertThat(port.edits())
                 .hasSize(4)
                 .anyMatch(each -> each.contains("retry conflicts"))

@@ -83,6 +83,11 @@ public final class Lww implements Architecture {
         for (int region = 0; region < places.fullRegions(); region++) {
             build(world, layout, region, origins);
         }
+        for (int region = places.fullRegions(); region < places.hostRegions(); region++) {
+            for (int zone = 0; zone < places.zones(region); zone++) {
+                layout.sites.add(region, zone);
+            }
+        }
         layout.origins.forEach(each -> each.replication.start());
         return new LwwDeployment(world, layout);
     }

@@ -27,7 +27,7 @@ public final class DsqlBuilder {
         this.world = world;
         this.layout = layout;
         this.config = layout.config;
-        this.places = world.geography();
+        this.places = layout.geography;
         this.replicas = replicas;
     }
 

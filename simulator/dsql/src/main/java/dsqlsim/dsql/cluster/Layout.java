@@ -33,6 +33,7 @@ import java.util.List;
 public final class Layout {
     private static final int BLOCK = 64;
 
+    /** The places of the cluster. Clients can be in further regions. */
     public final Geography geography;
     /** The number of shards that have nodes. The last one owns no rows until its split is decided. */
     public int shards;
@@ -90,7 +91,7 @@ public final class Layout {
     public long connectionTimeout;
 
     public Layout(Geography geography, Config config, int shards, int partitions) {
-        this.geography = geography;
+        this.geography = geography.database();
         this.config = config;
         this.shards = shards;
         this.partitions = partitions;
@@ -107,7 +108,7 @@ public final class Layout {
         storage = new StorageCatalog(this);
         hosts = new QueryProcessor[full][][];
         controlPlanes =
-                new ControlPlane[config.multiRegion ? geography.regions().size() : 1];
+                new ControlPlane[config.multiRegion ? this.geography.regions().size() : 1];
         routers = new SessionRouter[full];
         histories = new PartitionHistory[partitions];
         for (int i = 0; i < partitions; i++) {

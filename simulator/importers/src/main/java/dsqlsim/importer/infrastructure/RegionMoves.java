@@ -21,8 +21,12 @@ final class RegionMoves {
 
     private final List<String> regions;
 
+    /** The regions in which the scenario has clients without an endpoint. They stay where they are. */
+    private final List<String> clientRegions;
+
     RegionMoves(Geography old, SystemSketch sketch) {
         regions = sketch.regions;
+        clientRegions = old.clientRegions();
         Iterator<String> free = regions.stream()
                 .filter(each -> !old.fullRegionNames().contains(each))
                 .iterator();
@@ -31,7 +35,7 @@ final class RegionMoves {
                 successors.put(each, free.next());
             }
         }
-        if (old.witnessName() != null) {
+        if (old.witnessName() != null && !clientRegions.contains(old.witnessName())) {
             sketch.witness
                     .filter(each -> !each.equals(old.witnessName()))
                     .ifPresent(each -> successors.put(old.witnessName(), each));
@@ -42,9 +46,10 @@ final class RegionMoves {
         return successors;
     }
 
-    /** Returns the full region that takes the place of an old one, or nothing if the topology has shrunk. */
+    /** Returns the region that takes the place of an old one, or nothing if the topology has shrunk. */
     Optional<String> of(String region) {
-        return Optional.of(successors.getOrDefault(region, region)).filter(regions::contains);
+        return Optional.of(successors.getOrDefault(region, region))
+                .filter(each -> regions.contains(each) || clientRegions.contains(each));
     }
 
     /** Renames the regions and zones in all values of a section. Comments stay, except at the end of a changed value. */

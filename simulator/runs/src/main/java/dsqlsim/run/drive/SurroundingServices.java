@@ -183,7 +183,7 @@ public final class SurroundingServices {
             return Optional.of(NO_NAMES);
         }
         application.takeOut(order.region(), order.action().equals("take-out"));
-        if (route53 != null) {
+        if (route53 != null && region(order) < regions) {
             route53.takeOut(region(order), order.action().equals("take-out"));
         }
         return Optional.empty();
@@ -217,8 +217,8 @@ public final class SurroundingServices {
 
     /** A fault of DNS begins; what is returned ends it. */
     public Runnable dns(String what, List<Target> targets) {
-        boolean[] endpoints = new boolean[regions];
-        for (int region = 0; region < regions; region++) {
+        boolean[] endpoints = new boolean[world.geography().hostRegions()];
+        for (int region = 0; region < endpoints.length; region++) {
             String name = world.geography().regionName(region);
             endpoints[region] = targets == null
                     || targets.stream().anyMatch(each -> each.region().equals(name));

@@ -13,6 +13,7 @@ import dsqlsim.yaml.ShapeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 
 /** Reads {@code application} of a workload. */
 final class ApplicationParser {
@@ -26,8 +27,8 @@ final class ApplicationParser {
         this.settings = settings;
     }
 
-    /** {@code ownEndpoint} is true if the workload's routing names no home. */
-    ApplicationSpec parse(Cursor yaml, String region, boolean ownEndpoint) {
+    /** {@code endpointOf} gives the endpoint that a standby in a region prefers, or null if the routing names a home. */
+    ApplicationSpec parse(Cursor yaml, String region, UnaryOperator<String> endpointOf) {
         return yaml.byForm(
                 "'external', or the standby and its switch",
                 each -> {
@@ -38,10 +39,10 @@ final class ApplicationParser {
                     return ApplicationSpec.EXTERNAL;
                 },
                 null,
-                each -> each.record(fields -> fields(fields, region, ownEndpoint)));
+                each -> each.record(fields -> fields(fields, region, endpointOf)));
     }
 
-    private ApplicationSpec fields(Cursor fields, String region, boolean ownEndpoint) {
+    private ApplicationSpec fields(Cursor fields, String region, UnaryOperator<String> endpointOf) {
         for (String id : Ledger.ids()) {
             if (id.startsWith("application.")) {
                 fields.adviseOn(List.of(id, id.substring(id.indexOf('.') + 1)), "set " + id + " under 'settings'");
@@ -63,7 +64,7 @@ final class ApplicationParser {
                 "For an operator: time from the failed health check to the switch. Default: monitoring.reaction.");
         List<String> choices = new ArrayList<>(regions);
         choices.add(NONE);
-        String standby = standbyField.or(NONE, Shapes.region(choices));
+        String standby = standbyField.or(NONE, Shapes.anyRegion(choices));
         SwitchKind kind = SwitchKind.valueOf(switchField
                 .or("dns", Shape.word(List.of("dns", "accelerator", "operator")))
                 .toUpperCase(Locale.ROOT));
@@ -77,7 +78,7 @@ final class ApplicationParser {
                 decisionField.or(
                         kind == SwitchKind.OPERATOR ? settings.distribution("monitoring.reaction") : Distribution.ZERO,
                         Shapes.DISTRIBUTION),
-                ownEndpoint,
+                standby.equals(NONE) ? null : endpointOf.apply(standby),
                 scaleFirstField.or(false, Shape.SWITCH));
         if (standbyField.refused()) {
             return spec;

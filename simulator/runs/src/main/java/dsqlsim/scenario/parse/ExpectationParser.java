@@ -54,7 +54,7 @@ final class ExpectationParser {
     private final List<String> phases = new ArrayList<>(List.of("before", "after", MetricPeriod.WHOLE.text()));
 
     ExpectationParser(Topology topology, List<WorkloadSpec> workloads, List<Fault> faults) {
-        this.regions = topology.places().fullRegionNames();
+        this.regions = topology.places().hostRegionNames();
         this.specs = workloads;
         this.workloads = workloads.stream().map(WorkloadSpec::name).toList();
         for (Fault fault : faults) {

@@ -65,8 +65,8 @@ final class OrderParser {
                         + Architectures.of(Family.SELF_MANAGED, false).name()
                         + " replaces a failed primary.",
                 this::restore);
-        region(all, "take-out", "Removes the region's endpoint from DNS.");
-        region(all, "put-back", "Returns the region's endpoint to DNS once it is healthy.");
+        inDns(all, "take-out", "Removes the region's endpoint from DNS.");
+        inDns(all, "put-back", "Returns the region's endpoint to DNS once it is healthy.");
         region(all, "promote-cache", "Makes the region's cache the primary.");
         add(all, Order.SPLIT, "DSQL: splits a shard or a storage partition in two.", resizes::split);
         add(all, ResizeParser.ADD_REPLICA, "DSQL: adds a replica to a storage partition.", resizes::addReplica);
@@ -80,6 +80,12 @@ final class OrderParser {
 
     private void region(Map<String, Cursor.Alternative<Order>> all, String action, String meaning) {
         add(all, action, meaning, yaml -> new Order(action, Map.of(Order.REGION, region(yaml))));
+    }
+
+    /** The application of a region without the database can have a DNS record too. */
+    private void inDns(Map<String, Cursor.Alternative<Order>> all, String action, String meaning) {
+        Shape<String> region = Shapes.region(topology.places().hostRegionNames());
+        add(all, action, meaning, yaml -> new Order(action, Map.of(Order.REGION, yaml.value(region))));
     }
 
     private void to(Map<String, Cursor.Alternative<Order>> all, String action, String meaning) {

@@ -28,11 +28,13 @@ final class RiskParser {
 
     private final Topology topology;
     private final Settings settings;
+    private final List<WorkloadSpec> workloads;
     private final FaultScope scope;
 
     RiskParser(Topology topology, Settings settings, List<WorkloadSpec> workloads) {
         this.topology = topology;
         this.settings = settings;
+        this.workloads = workloads;
         this.scope = new FaultScope(
                 topology, workloads.stream().map(WorkloadSpec::name).toList());
     }
@@ -106,7 +108,7 @@ final class RiskParser {
                 each -> each.value(named ? Shape.TEXT : Shape.word(List.of(ANY)))
                                         .equalsIgnoreCase(ANY)
                                 || !named
-                        ? FailureRate.everywhere(kind.name(), topology)
+                        ? FailureRate.everywhere(kind.name(), topology, workloads)
                         : own.apply(each),
                 own,
                 own);

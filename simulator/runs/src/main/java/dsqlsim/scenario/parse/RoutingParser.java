@@ -4,6 +4,7 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.architecture.Topology;
 import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.Shapes;
+import dsqlsim.scenario.NearestEndpoint;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.RoutingSpec.By;
 import dsqlsim.workload.RoutingSpec.Policy;
@@ -28,41 +29,48 @@ final class RoutingParser {
     /** The regions that have an endpoint. */
     private final List<String> endpoints;
 
-    RoutingParser(Topology topology, Settings settings) {
+    private final NearestEndpoint nearest;
+
+    /** The regions that have clients but no endpoint. */
+    private final List<String> clientRegions;
+
+    RoutingParser(Topology topology, Settings settings, NearestEndpoint nearest) {
         this.settings = settings;
+        this.nearest = nearest;
+        clientRegions = topology.places().clientRegions();
         List<String> regions = topology.places().fullRegionNames();
         boolean oneCluster = topology.design().family() == Family.DSQL
                 && !topology.design().span().several();
         endpoints = oneCluster ? regions.subList(0, 1) : regions;
     }
 
-    /** The routing of a workload that states none: the endpoint of its own region. */
-    RoutingSpec usual(String region) {
-        return routing(nearest(region), List.of(), By.CLIENT, Reads.WRITER, Policy.FAILOVER, List.of());
+    /** Returns the routing of a workload that states none. */
+    ParsedRouting usual(String region, boolean readOnly) {
+        String home = nearest(region, Reads.WRITER, readOnly);
+        return new ParsedRouting(routing(home, List.of(), By.CLIENT, Reads.WRITER, Policy.FAILOVER, List.of()), false);
     }
 
-    private String nearest(String region) {
-        return endpoints.contains(region) ? region : endpoints.get(0);
+    /** Returns the default endpoint of the clients in a region. */
+    String nearest(String region, Reads reads, boolean readOnly) {
+        return endpoints.contains(region) ? region : nearest.from(region, reads, readOnly);
     }
 
     /** A routing, and whether the file names its home endpoint. */
     record ParsedRouting(RoutingSpec spec, boolean statesHome) {}
 
-    ParsedRouting parse(Cursor yaml, String region) {
-        return yaml.record(fields -> fields(fields, region));
+    ParsedRouting parse(Cursor yaml, String region, boolean readOnly) {
+        return yaml.record(fields -> fields(fields, region, readOnly));
     }
 
-    private ParsedRouting fields(Cursor fields, String region) {
+    private ParsedRouting fields(Cursor fields, String region, boolean readOnly) {
         BorrowedNames.inRouting(fields);
         Cursor policyField = fields.optional(
                 "policy",
                 "For DNS: the first healthy endpoint (failover), the nearest (latency), or by 'weights' (weighted). Default: failover.");
         Cursor homeField = fields.optional(
                 "home",
-                "The endpoint used in normal operation. Default: the clients' region, or the first region if theirs has no endpoint.");
+                "The endpoint used in normal operation. Default: the clients' region, or else the nearest endpoint that can serve them.");
         Cursor failoverField = fields.optional("failover", "The endpoints to fail over to, in order.");
-        String home = homeField.or(nearest(region), this::region);
-        List<String> failover = failoverField.or(List.of(), each -> each.list(this::region));
         By by = By.valueOf(word(
                 fields.optional("by", "Failover by the clients themselves or by DNS. Default: client."),
                 "client",
@@ -73,6 +81,13 @@ final class RoutingParser {
                         "The target of read-only transactions, if the architecture has readers. Default: writer."),
                 "writer",
                 "reader"));
+        String home = homeField.or(nearest(region, reads, readOnly), this::region);
+        List<String> failover = new ArrayList<>(failoverField.or(List.of(), each -> each.list(this::region)));
+        // The file does not show which endpoint is the nearest, so its list may name all of them.
+        if (clientRegions.contains(region) && !homeField.present() && failover.removeIf(home::equals) && failover.isEmpty()) {
+            failoverField.reject(home + " is the default endpoint of clients in " + region
+                    + "; list another endpoint, or state 'home'");
+        }
         Policy policy = Policy.valueOf(word(policyField, "failover", "latency", "weighted"));
         Cursor weightsField =
                 fields.optional("weights", "For weighted DNS: the endpoints, each with a weight from 0 to 255.");
@@ -96,7 +111,7 @@ final class RoutingParser {
         if (weights.values().stream().noneMatch(each -> each > 0)) {
             (weightsField.present() ? weightsField : fields)
                     .reject("'weights' needs an endpoint with a weight above 0");
-            return new ParsedRouting(usual(region), false);
+            return usual(region, readOnly);
         }
         return new ParsedRouting(weighted(weights, by, reads), true);
     }

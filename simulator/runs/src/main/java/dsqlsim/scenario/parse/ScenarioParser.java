@@ -18,6 +18,7 @@ import dsqlsim.scenario.DistantTimers;
 import dsqlsim.scenario.FailureRate;
 import dsqlsim.scenario.ImportFindings;
 import dsqlsim.scenario.InitialSize;
+import dsqlsim.scenario.NearestEndpoint;
 import dsqlsim.scenario.OrderTypes;
 import dsqlsim.scenario.PoolSizes;
 import dsqlsim.scenario.Precision;
@@ -41,7 +42,6 @@ import dsqlsim.vocabulary.RdsDeployment;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.Ids;
 import dsqlsim.workload.Keyspace;
-import dsqlsim.workload.TableSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
@@ -104,7 +104,8 @@ final class ScenarioParser {
                 "topology",
                 "The architecture and its regions. Default: DSQL in us-east-1 and us-east-2, with a witness in us-west-2.");
         TopologyParser topologyParser = new TopologyParser();
-        Topology stated = topologyField.or(TopologyParser.usual(), topologyParser::parse);
+        Topology stated =
+                WorkloadParser.withClientRegions(topologyField.or(TopologyParser.usual(), topologyParser::parse), yaml);
         if (topologyField.refused()) {
             yaml.markIncomplete();
         }
@@ -125,12 +126,15 @@ final class ScenarioParser {
         List<ClockSpec> clocks =
                 clocksField.or(List.of(), each -> each.list(clock -> ClockParser.parse(clock, stated)));
         Cursor workloadField = yaml.field("workload", "The groups of clients, each with its load and transactions.");
-        List<WorkloadSpec> workloads = workloads(workloadField, TablesParser.parse(yaml), stated, preset, settings);
-        String home = stated.places().fullRegionNames().get(0);
+        boolean serializable = yaml.peek("isolation").stream().anyMatch(Isolation.SERIALIZABLE.label()::equalsIgnoreCase);
+        RoutingParser routing =
+                new RoutingParser(stated, settings, new NearestEndpoint(stated, settings, network, serializable));
+        List<WorkloadSpec> workloads = workloads(
+                workloadField, new WorkloadParser(stated, preset, settings, TablesParser.parse(yaml), routing));
         topologyParser.checkCopyRegions(
                 !AssumedValue.bare(overrides.getOrDefault("backup.copy-to", "none"))
                                 .equals("none")
-                        || workloads.stream().anyMatch(each -> each != null && each.runsOutside(home)),
+                        || workloads.stream().anyMatch(each -> each.runsInFurtherRegion(stated.places())),
                 topologyField);
         Cursor faultsField = yaml.optional("faults", "The faults to inject.");
         // A refused value has a substitute, from which no size can be estimated.
@@ -315,9 +319,7 @@ final class ScenarioParser {
         return Isolation.valueOf(text.toUpperCase(Locale.ROOT));
     }
 
-    private static List<WorkloadSpec> workloads(
-            Cursor field, List<TableSpec> tables, Topology topology, Preset preset, Settings settings) {
-        WorkloadParser parser = new WorkloadParser(topology, preset, settings, tables);
+    private static List<WorkloadSpec> workloads(Cursor field, WorkloadParser parser) {
         List<WorkloadSpec> read = field.list(parser::parse);
         if (read.isEmpty() && field.present()) {
             field.reject("expected at least one workload");
@@ -452,7 +454,7 @@ final class ScenarioParser {
             }
             if (assumption.id().equals("route53.unchecked") && !text.equals("none")) {
                 for (String each : text.split(" +", -1)) {
-                    if (!regions.contains(each)) {
+                    if (!topology.places().hostsClients(each)) {
                         yaml.refuseReference("expected none or regions of the topology, not '" + each + "'");
                         return Optional.empty();
                     }

@@ -1,6 +1,7 @@
 package dsqlsim.scenario.parse;
 
 import dsqlsim.architecture.Topology;
+import dsqlsim.ledger.AwsRegion;
 import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
 import dsqlsim.ledger.Shapes;
@@ -10,6 +11,7 @@ import dsqlsim.scenario.parse.ConnectionsParser.ParsedConnections;
 import dsqlsim.scenario.parse.RoutingParser.ParsedRouting;
 import dsqlsim.scenario.parse.ScheduleParser.TransactionParser;
 import dsqlsim.scenario.parse.StepsParser.StepScope;
+import dsqlsim.text.Keywords;
 import dsqlsim.workload.ApplicationSpec;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.ClientSpec;
@@ -28,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Reads the elements of {@code workload}. */
 final class WorkloadParser {
@@ -46,16 +49,30 @@ final class WorkloadParser {
 
     private boolean hasInserts;
 
-    WorkloadParser(Topology topology, Preset preset, Settings settings, List<TableSpec> declared) {
+    WorkloadParser(
+            Topology topology, Preset preset, Settings settings, List<TableSpec> declared, RoutingParser routing) {
         this.declared = List.copyOf(declared);
         declared.forEach(each -> tables.put(each.name(), each));
         this.topology = topology;
-        this.routing = new RoutingParser(topology, settings);
-        this.applications = new ApplicationParser(topology.places().fullRegionNames(), settings);
+        this.routing = routing;
+        this.applications = new ApplicationParser(topology.places().hostRegionNames(), settings);
         ConnectionsSpec connections = (preset == Preset.IDEAL ? ConnectionsSpec.UNLIMITED : ConnectionsSpec.DEFAULT)
                 .waitingFor(settings.nanos("connections.wait"));
         this.statesWait = settings.overridden("connections.wait");
         this.usualClient = new ClientSpec(List.of(), RetrySpec.DEFAULT, connections);
+    }
+
+    /** Adds the regions in which a file's clients run, because the sections that are read before the workloads can name them. */
+    static Topology withClientRegions(Topology topology, Cursor file) {
+        List<String> known = new ArrayList<>(topology.places().regionNames());
+        AwsRegion.all().forEach(each -> known.add(each.name()));
+        List<String> named = new ArrayList<>(file.peek("workload", "region"));
+        file.peek("workload", "zone").forEach(zone -> named.add(zone.replaceFirst("[A-Za-z]$", "")));
+        named.addAll(file.peek("workload", "application", "standby"));
+        return topology.in(topology.places()
+                .withClientsIn(named.stream()
+                        .flatMap(each -> Keywords.match(each, known).stream())
+                        .toList()));
     }
 
     WorkloadSpec parse(Cursor yaml) {
@@ -72,7 +89,7 @@ final class WorkloadParser {
         BorrowedNames.inWorkload(fields);
         String home = topology.places().fullRegionNames().get(0);
         Cursor regionField =
-                fields.optional("region", "The region of the clients. Default: that of 'zone', or the first region.");
+                fields.optional("region", "The region of the clients. The database need not be there. Default: that of 'zone', or the first region.");
         Cursor zoneField =
                 fields.optional("zone", "The zone of all clients. Default: they are spread over the region's zones.");
         String zone = zoneField.or(null, this::zone);
@@ -113,12 +130,16 @@ final class WorkloadParser {
                 .or(unstated, each -> ConnectionsParser.parse(each, unstated));
         PoolOrigin origin =
                 PoolOrigin.of(connections.source(), connections.spec().pool());
+        boolean readOnly = transactions.stream().allMatch(each -> each.writes() + each.forUpdate() == 0);
         ParsedRouting routing = fields.optional("routing", "The endpoints that the clients use.")
-                .or(new ParsedRouting(this.routing.usual(region), false), each -> this.routing.parse(each, region));
+                .or(this.routing.usual(region, readOnly), each -> this.routing.parse(each, region, readOnly));
+        UnaryOperator<String> endpointOfStandby = standby -> routing.statesHome()
+                ? null
+                : this.routing.nearest(standby, routing.spec().reads(), readOnly);
         ApplicationSpec application = fields.optional(
                         "application",
                         "The application's standby and traffic switch. Its instances fail with their zone or region. 'external' means clients that no fault stops, as without this key.")
-                .or(null, each -> applications.parse(each, region, !routing.statesHome()));
+                .or(null, each -> applications.parse(each, region, endpointOfStandby));
         if (arrivals instanceof ArrivalsSpec.Schedule schedule) {
             inSpace(fields, schedule, keys);
         } else {
@@ -300,13 +321,13 @@ final class WorkloadParser {
     }
 
     private String region(Cursor yaml) {
-        return yaml.value(Shapes.region(topology.places().fullRegionNames()));
+        return yaml.value(Shapes.anyRegion(topology.places().hostRegionNames()));
     }
 
     private String zone(Cursor yaml) {
         List<String> zones = new ArrayList<>();
         topology.places()
-                .fullRegionNames()
+                .hostRegionNames()
                 .forEach(each -> zones.addAll(topology.places().zoneNames(each)));
         return yaml.value(Shape.known(zones));
     }

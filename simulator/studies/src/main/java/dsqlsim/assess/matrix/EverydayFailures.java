@@ -158,10 +158,17 @@ public final class EverydayFailures {
     }
 
     private Optional<String> firstRegionOf(Predicate<WorkloadSpec> wanted) {
-        return system.servingRegions().stream()
+        return system.scenario().serviceRegions().stream()
                 .filter(region -> system.scenario().workloads().stream()
-                        .anyMatch(each -> wanted.test(each) && each.region().equals(region)))
+                        .anyMatch(each -> wanted.test(each) && regionOf(each).equals(region)))
                 .findFirst();
+    }
+
+    /** External clients in a region without an endpoint depend only on the region of their home endpoint. */
+    private String regionOf(WorkloadSpec workload) {
+        return workload.hosted() || system.regions().contains(workload.region())
+                ? workload.region()
+                : workload.routing().home();
     }
 
     /** Returns the usual time until all users have moved, in whole seconds. */

@@ -42,7 +42,7 @@ public final class ApplicationStandby implements Remedy {
                 "Run " + plan.words + " (application)",
                 ChangeEffort.PROCESS,
                 plan.scaleUp == null ? CAVEAT : CAVEAT + " Its time to scale up is assumed, so measure it.",
-                system -> system.regions().size() == 1
+                system -> system.scenario().topology().places().hostRegions() == 1
                         ? Optional.empty()
                         : system.edited(file -> write(file, system, plan)));
         return plan.fast
@@ -58,7 +58,7 @@ public final class ApplicationStandby implements Remedy {
             WorkloadSpec workload = workloads.get(i);
             if (workload.application() == null
                     || (workload.hosted() && workload.application().standby() == null)) {
-                String other = system.regions().stream()
+                String other = system.scenario().topology().places().hostRegionNames().stream()
                         .filter(each -> !each.equals(workload.region()))
                         .findFirst()
                         .orElseThrow();

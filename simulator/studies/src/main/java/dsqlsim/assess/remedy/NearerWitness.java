@@ -37,18 +37,22 @@ public final class NearerWitness implements Remedy {
                 .map(each -> SystemChange.ofFile(
                                 "Move the witness to " + each + " (topology.witness)",
                                 ChangeEffort.TOPOLOGY,
-                                (file, changed) -> move(file, changed.witness(), each))
+                                (file, changed) -> move(file, changed, each))
                         .withCaveat("A new witness needs a new cluster, and stores the journal."))
                 .toList();
     }
 
-    private static void move(YamlMap file, String from, String to) {
+    private static void move(YamlMap file, SystemFile system, String to) {
         SystemFile.section(file, "topology").put("witness", to);
-        rename(file, from, to);
+        rename(file, system, to);
     }
 
-    /** Makes the faults of the file that name the former witness hit its successor. */
-    static void rename(YamlMap file, String from, String to) {
+    /** Makes the faults of the file that name the former witness hit its successor. If clients stay there, so do the faults. */
+    static void rename(YamlMap file, SystemFile system, String to) {
+        String from = system.witness();
+        if (system.scenario().topology().places().hostsClients(from)) {
+            return;
+        }
         for (String key : List.of("faults", "risk")) {
             if (file.has(key)) {
                 file.put(key, renamed(file.get(key), from, to));

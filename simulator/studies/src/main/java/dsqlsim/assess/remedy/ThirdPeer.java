@@ -31,6 +31,6 @@ public final class ThirdPeer implements Remedy {
         List<String> regions = new ArrayList<>(system.regions());
         regions.add(third);
         SystemFile.section(file, "topology").put("regions", regions).remove("witness");
-        NearerWitness.rename(file, system.witness(), third);
+        NearerWitness.rename(file, system, third);
     }
 }

@@ -32,7 +32,7 @@ public final class RegionChoice {
 
     /** The time by which the longest published round trip between the regions exceeds that within the United States, or 0. */
     public static long extraRoundTripNanos(Geography places) {
-        return Math.max(0, longestRoundTripNanos(places.regionNames()) - longestRoundTripNanos(NEAR));
+        return Math.max(0, longestRoundTripNanos(places.database().regionNames()) - longestRoundTripNanos(NEAR));
     }
 
     /** The longest published round trip between two of the regions. */

@@ -238,7 +238,7 @@ public final class ScenarioGenerator {
                 draft.put("duration", Math.max(SHORTEST_NANOS, base.durationNanos()) / 1_000_000 + "ms");
             }
             int lastMs = (int) (Math.max(SHORTEST_NANOS, base.durationNanos()) * 11 / 20 / 1_000_000);
-            Topology topology = base.topology();
+            Topology topology = base.topology().in(base.topology().places().database());
             boolean dsql = topology.design().family() == Family.DSQL;
             if (!dsql) { // No other design has anything in a witness.
                 topology = new Topology(
