@@ -88,7 +88,7 @@ public final class ScenarioFacts {
                 scenario.durationNanos(),
                 scenario.warmupNanos(),
                 scenario.stopAttempts(),
-                geography.fullRegionNames(),
+                geography.regionNames().subList(0, geography.hostRegions()),
                 scenario.workloads().stream().map(this::workload).toList(),
                 faults,
                 engine(architecture));
