@@ -2,6 +2,7 @@ package dsqlsim.run.conclude;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.collect.TimedList;
+import dsqlsim.fault.Target;
 import dsqlsim.kernel.TimerLog;
 import dsqlsim.kernel.TimerLog.StartedTimer;
 import dsqlsim.kernel.TimerLog.StepWait;
@@ -65,6 +66,9 @@ final class OutageWait {
     private final OutageEvidence evidence;
     private final WorkloadSpec workload;
 
+    /** True if the fault hit only the region of this application, in which the database has no endpoint. */
+    private final boolean lostOnlyApplication;
+
     private final TimedList<SystemEvent> all;
     /** The events from a second before the outage to its end. */
     private final List<SystemEvent> events;
@@ -85,6 +89,11 @@ final class OutageWait {
                         : each.name().equals(time.workload()))
                 .findFirst()
                 .orElse(run.scenario().workloads().get(0));
+        this.lostOnlyApplication = workload.hosted()
+                && run.system().geography().clientRegions().contains(workload.region())
+                && run.scenario().faults().stream()
+                        .filter(each -> each.id().equals(fault.id()))
+                        .anyMatch(each -> each.action().targets().equals(List.of(Target.region(workload.region()))));
         this.all = all;
         this.events = between(all, time.from() - 1, end(time));
         this.pending = pending;
@@ -220,7 +229,7 @@ final class OutageWait {
         boolean ended = time.seconds() != null;
         OutageEvidence found = new OutageEvidence(
                 evidence.subjects(),
-                evidence.remedies(),
+                lostOnlyApplication ? List.of() : evidence.remedies(),
                 evidence.without(),
                 ended ? null : RecoveryPhase.longest(parts).id(),
                 ended ? Map.of() : parts,
@@ -298,6 +307,9 @@ final class OutageWait {
 
     /** Returns the timeout of a dead client's session that kept its locks until the end of the outage, while the database could serve. */
     private Optional<String> orphanTimeout() {
+        if (lostOnlyApplication && !hasStandby()) {
+            return Optional.empty(); // No request of these users reaches a lock.
+        }
         if (open) {
             return run.system()
                     .orphanTimeout()
@@ -485,7 +497,7 @@ final class OutageWait {
 
     /** Returns the pending step that an open outage waits for. The database must work before users can move or reconnect. */
     private Optional<Deadline> nextStep(RecoveryPhase current) {
-        if (workload.hosted() && !hasStandby() && run.system().application().isDown()) {
+        if (workload.hosted() && !hasStandby() && (lostOnlyApplication || run.system().application().isDown())) {
             return Optional.empty(); // No step of the database brings this application back.
         }
         Optional<Deadline> kept = keptConnections(current);
