@@ -88,6 +88,15 @@ final class OrdinarySystems {
                 faults = List.of(loss, fault(atSeconds));
             }
         }
+        if (oneIn(6)) {
+            // The first region is DSQL's witness, and no topology has the second.
+            Load far = workloads.getLast().with("region", choices.any("us-west-2", "ca-central-1"));
+            workloads.set(
+                    workloads.size() - 1,
+                    far.has("routing") && far.get("routing").contains("failover")
+                            ? far.with("routing", "{failover: [" + HOME + ", " + OTHER + "]}")
+                            : far);
+        }
         return database.withWorkloads(workloads)
                 .withFaults(faults)
                 .withDuration(atSeconds + (database.isDsql() ? 30 : 90));

@@ -77,7 +77,7 @@ public final class UserSystem {
                         choices.any("1", "2"),
                         QUICK_RECOVERY,
                         design() + choices.any("", ", application.keep-alive: 10s"),
-                        new UserWorkloads(choices, architecture, twoRegions).text());
+                        withRemoteJobs(new UserWorkloads(choices, architecture, twoRegions).text()));
         if (choices.get("forwarding").equals("session")) { // AWS does not forward serializable transactions.
             text = text.replace("isolation: serializable", "isolation: snapshot");
         }
@@ -119,6 +119,12 @@ public final class UserSystem {
                         ? own.any("", "", "aurora.acu-range: 0.5..16, ", "aurora.acu-range: 8..64, ")
                                 + own.any("", "", "", "aurora.dns-ttl: 2s, ")
                         : "");
+    }
+
+    /** Sometimes moves the second workload to a region without an endpoint. The first of the two is DSQL's witness. */
+    private String withRemoteJobs(String workloads) {
+        String region = seed % 2 == 0 ? "us-west-2" : "ca-central-1";
+        return seed % 9 < 7 ? workloads : workloads.replaceFirst("jobs, region: [^,]+", "jobs, region: " + region);
     }
 
     /** Sometimes adds a monitor to a failover drill. It could move the primary, but the drill is too short to raise its alarm. */

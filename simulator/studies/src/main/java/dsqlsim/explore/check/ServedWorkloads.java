@@ -29,6 +29,10 @@ final class ServedWorkloads {
     private static final int COMMIT_ROUND_TRIPS = 4;
 
     private final List<WorkloadSpec> workloads;
+    
+    /** The regions that have clients but no endpoint. */
+    private final List<String> clientRegions;
+
     private final boolean severalRegions;
     /** The time that a commit may take in normal operation. */
     private final long commitNanos;
@@ -50,6 +54,7 @@ final class ServedWorkloads {
 
     ServedWorkloads(Scenario scenario, long fromNanos, long toNanos) {
         workloads = scenario.workloads();
+        clientRegions = scenario.topology().places().clientRegions();
         severalRegions = scenario.topology().places().fullRegions() > 1;
         commitNanos = commitNanos(scenario.topology().places());
         this.fromNanos = fromNanos;
@@ -58,7 +63,7 @@ final class ServedWorkloads {
         Settings settings = scenario.settings();
         roundTripNanos = 2 * (settings.nanos("network.clients") + settings.nanos("network.client-delay"));
         remoteRoundTripNanos =
-                RegionChoice.longestRoundTripNanos(scenario.topology().places().fullRegionNames());
+                RegionChoice.longestRoundTripNanos(scenario.topology().places().hostRegionNames());
         rowsMax = Math.min(
                 settings.number("limits.rows"), settings.number("limits.bytes") / settings.number("limits.row-size"));
         crowded = workloads.stream().mapToInt(each -> each.connections().pool()).sum()
@@ -121,10 +126,15 @@ final class ServedWorkloads {
     private boolean triedEverywhere(int[] tried) {
         long regions = IntStream.range(0, tried.length)
                 .filter(i -> tried[i] >= ENOUGH)
-                .mapToObj(i -> workloads.get(i).region())
+                .mapToObj(workloads::get)
+                .map(each -> isRemote(each) ? each.routing().home() : each.region())
                 .distinct()
                 .count();
         return regions >= (severalRegions ? 2 : 1);
+    }
+
+    private boolean isRemote(WorkloadSpec workload) {
+        return clientRegions.contains(workload.region());
     }
 
     private static int sum(int[] counts) {
@@ -137,8 +147,9 @@ final class ServedWorkloads {
 
     /** How long a client must wait at least to be served on a good day, in nanoseconds. */
     private long patience(WorkloadSpec workload) {
+        long roundTrip = roundTripNanos + (isRemote(workload) ? remoteRoundTripNanos : 0);
         long work = workload.transactions().stream()
-                .mapToLong(each -> each.work().median() + (each.statements() + 2) * roundTripNanos)
+                .mapToLong(each -> each.work().median() + (each.statements() + 2) * roundTrip)
                 .max()
                 .orElse(0);
         return work + commitNanos;

@@ -8,6 +8,12 @@ final class ClientGenerator {
     /** Fraction of the generated scenarios that have such clients. */
     static final double SHARE = 0.25;
 
+    /** Fraction of the generated scenarios that have clients in a region without an endpoint. */
+    static final double REMOTE_SHARE = 0.1;
+
+    /** No generated cluster has a peer in these regions. */
+    private static final List<String> REMOTE_REGIONS = List.of("ca-central-1", "eu-central-1");
+
     private static final String POOL_LIBRARY = "hikaricp";
     private static final List<String> CONNECTORS = List.of(
             "dsql-jdbc",
@@ -43,6 +49,13 @@ final class ClientGenerator {
                 workload.remove("timeout");
             }
         }
+    }
+
+    /** Moves the last workload to the witness, or to a region that the topology lacks. */
+    static void moveAway(Draft draft, KeyedRandom random) {
+        Object witness = draft.block("topology").get("witness");
+        boolean inWitness = witness != null && random.chance("witness", 0.5);
+        draft.list("workload").getLast().put("region", inWitness ? witness : random.pick("region", REMOTE_REGIONS));
     }
 
     /** Makes write skew likely in a serializable scenario: slow transactions read and write a few shared rows. */

@@ -45,6 +45,9 @@ public final class ScenarioGenerator {
         }
         if (addsFaults) {
             RecoveryGenerator.addTo(draft, random.of("recoveries"), request.budget());
+            if (random.chance("remote clients", ClientGenerator.REMOTE_SHARE)) {
+                ClientGenerator.moveAway(draft, random.of("remote clients"));
+            }
             ServiceGenerator.addTo(draft, random.of("service"));
         }
         if (request.bug() != PlantedBug.NONE) {

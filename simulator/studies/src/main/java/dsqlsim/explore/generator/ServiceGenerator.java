@@ -3,8 +3,10 @@ package dsqlsim.explore.generator;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.scenario.Architectures;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Adds an application tier and table locks to a generated scenario. */
 final class ServiceGenerator {
@@ -49,7 +51,10 @@ final class ServiceGenerator {
         }
         if (random.chance("fault", 0.4)) {
             String kind = random.pick("kind", "crash", "pause", "partition");
-            Map<String, Object> nodes = Draft.entries("role", "application", "region", random.pick("region", regions));
+            Set<Object> hosts = new LinkedHashSet<>(regions);
+            workloads.forEach(each -> hosts.add(each.getOrDefault("region", regions.get(0))));
+            Map<String, Object> nodes =
+                    Draft.entries("role", "application", "region", random.pick("region", List.copyOf(hosts)));
             draft.list("faults")
                     .add(Draft.entries(
                             "id",

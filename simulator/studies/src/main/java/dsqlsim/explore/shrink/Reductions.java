@@ -125,7 +125,7 @@ public final class Reductions {
         return smaller;
     }
 
-    /** Turns one of three peers into a witness. The result is invalid, and is skipped, while clients or faults need that peer. */
+    /** Turns one of three peers into a witness. The result is invalid, and is skipped, while routing or faults need that peer's endpoint or zones. */
     private static void makeWitness(Draft draft, Object peer) {
         ((List<?>) draft.block("topology").get("regions")).remove(peer);
         draft.block("topology").put("witness", peer);
