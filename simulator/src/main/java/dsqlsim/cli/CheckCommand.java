@@ -4,6 +4,8 @@ import dsqlsim.assess.MissingFacts;
 import dsqlsim.cli.Output.JsonFile;
 import dsqlsim.cli.ScenarioOptions.ScenarioNames;
 import dsqlsim.files.FileOutput.UnwritableOutputException;
+import dsqlsim.scenario.ExcessiveDefaults;
+import dsqlsim.scenario.ExcessiveDefaults.Excess;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.SharedText;
@@ -25,7 +27,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description =
                 "Validate scenarios, report every error with its location, and list the missing facts that keep a verdict"
-                        + " from passing. Simulates no fault.",
+                        + " from passing, and the defaults that can exceed an objective on their own. Simulates no fault.",
         footer = {
             "",
             "Examples:",
@@ -52,7 +54,7 @@ public final class CheckCommand implements Callable<Integer> {
             description = "Override a scenario value or model parameter. Repeatable.")
     private List<String> overrides = List.of();
 
-    @Option(names = "--json", paramLabel = "F", description = "Write the errors, warnings and missing facts as JSON.")
+    @Option(names = "--json", paramLabel = "F", description = "Write the errors, warnings, missing facts and listed defaults as JSON.")
     private Path json;
 
     @Option(names = "--quiet", description = "Print nothing for valid scenarios.")
@@ -64,7 +66,8 @@ public final class CheckCommand implements Callable<Integer> {
             boolean ok,
             List<Problem> problems,
             List<String> warnings,
-            List<String> missing) {}
+            List<String> missing,
+            List<String> defaults) {}
 
     private record CheckSummary(List<CheckedFile> files) {}
 
@@ -82,14 +85,20 @@ public final class CheckCommand implements Callable<Integer> {
         try {
             Scenario scenario = InputFiles.scenario(file, overrides);
             List<String> missing = quiet && json == null ? List.of() : new MissingFacts(scenario).all();
+            List<String> defaults =
+                    ExcessiveDefaults.of(scenario).stream().map(Excess::text).toList();
             if (!quiet) {
                 Output out = new Output(spec);
                 out.line(Terminal.safe(file) + ": ok");
                 scenario.assumed().forEach(each -> out.line("  warning: " + each));
                 missing.forEach(each -> out.line("  " + Output.missing(each)));
+                defaults.forEach(each -> out.line("  default: " + each));
+                if (!defaults.isEmpty()) {
+                    out.line("  If your system has other values, state them under 'settings'.");
+                }
             }
             return new CheckedFile(
-                    SharedText.path(file, files), scenario.name(), true, List.of(), scenario.assumed(), missing);
+                    SharedText.path(file, files), scenario.name(), true, List.of(), scenario.assumed(), missing, defaults);
         } catch (InvalidScenario e) {
             PrintWriter err = spec.commandLine().getErr();
             e.problems().forEach(problem -> Output.error(err, problem.toString()));
@@ -97,7 +106,7 @@ public final class CheckCommand implements Callable<Integer> {
                     .map(each -> new Problem(
                             SharedText.path(each.file(), files), each.line(), each.column(), each.message()))
                     .toList();
-            return new CheckedFile(SharedText.path(file, files), null, false, problems, List.of(), List.of());
+            return new CheckedFile(SharedText.path(file, files), null, false, problems, List.of(), List.of(), List.of());
         }
     }
 }

@@ -1,12 +1,15 @@
 package dsqlsim.scenario;
 
+import dsqlsim.fault.FaultTrait;
 import dsqlsim.ledger.Settings;
 import dsqlsim.vocabulary.RdsDeployment;
 import dsqlsim.workload.ApplicationSpec.SwitchKind;
+import dsqlsim.workload.PoolPolicy;
 import dsqlsim.workload.RoutingSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.FactFile;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,6 +38,18 @@ record SettingCondition(Pattern settings, String needs, String advice, boolean f
 
     /** Returns true if a scenario meets this condition. {@code values} is a copy of its settings, so that none counts as used. */
     boolean holds(Scenario scenario, Settings values) {
+        return holds(needs, scenario, values);
+    }
+
+    /** Returns the first condition that keeps a setting from taking effect. */
+    static Optional<SettingCondition> firstUnmet(String id, Scenario scenario, Settings values) {
+        return ALL.stream()
+                .filter(each -> each.settings().matcher(id).matches() && !each.holds(scenario, values))
+                .findFirst();
+    }
+
+    /** Returns true if all terms of one alternative hold. */
+    static boolean holds(String needs, Scenario scenario, Settings values) {
         return Stream.of(needs.split(", "))
                 .anyMatch(terms -> Stream.of(terms.split(" ")).allMatch(term -> isTrue(term, scenario, values)));
     }
@@ -68,6 +83,15 @@ record SettingCondition(Pattern settings, String needs, String advice, boolean f
             case "auto-size" ->
                 scenario.topology().autoPartitions() || scenario.topology().autoShards();
             case "regions" -> scenario.topology().places().regions().size() > 1;
+            case "further-regions" -> scenario.topology().multiRegion();
+            case "unlimited-waits" ->
+                scenario.workloads().stream()
+                        .anyMatch(each -> Math.min(each.timeoutNanos(), each.deadlineNanos()) == WorkloadSpec.NONE
+                                && each.connections().policy().deadAfterNanos() == PoolPolicy.NETWORK);
+            case "orders" ->
+                FaultTrait.ORDER.holdsForAny(scenario.faults())
+                        || !scenario.around().operations().isEmpty()
+                        || scenario.around().monitors().stream().anyMatch(each -> each.order() != null);
             case "hosted" -> scenario.workloads().stream().anyMatch(each -> each.hosted());
             case "balancer-nodes" -> scenario.workloads().stream().anyMatch(WorkloadSpec::usesBalancerNodes);
             case "standby" -> !switches.isEmpty();

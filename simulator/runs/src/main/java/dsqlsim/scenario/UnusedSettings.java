@@ -41,10 +41,7 @@ public final class UnusedSettings {
         for (Settings.Setting setting : values.all()) {
             String id = setting.assumption().id();
             if (setting.overridden()) {
-                SettingCondition.ALL.stream()
-                        .filter(each -> each.settings().matcher(id).matches() && !each.holds(scenario, values))
-                        .findFirst()
-                        .ifPresent(each -> unmet.put(id, each));
+                SettingCondition.firstUnmet(id, scenario, values).ifPresent(each -> unmet.put(id, each));
             }
         }
     }
