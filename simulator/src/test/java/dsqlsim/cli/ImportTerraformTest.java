@@ -262,6 +262,20 @@ class ImportTerraformTest {
     }
 
     @Test
+    void clientsOutsideTheTopologyStayThereAndKeepTheNearestEndpoint() throws IOException {
+        Path remote = Files.writeString(folder.resolve("remote.yaml"), """
+                dsqlsim: 1
+                workload:
+                  - {region: eu-central-1, arrivals: 3/s, transactions: {writes: 1}, routing: {failover: [us-east-2]}}
+                """);
+
+        assertThat(run(plan("aurora-global"), "--into", remote).scenario().workloads())
+                .extracting(each -> each.region() + " " + each.routing().home() + " "
+                        + each.routing().failover())
+                .containsExactly("eu-central-1 eu-west-1 [us-east-1]"); // The secondary forwards writes.
+    }
+
+    @Test
     void clientsFaultsAndExpectationsFollowTheRegions() throws IOException {
         InfrastructureRun moved = run(plan("aurora-global"), "--into", "dns-failover");
         assertThat(moved.scenario().workloads())

@@ -303,7 +303,9 @@ final class ScenarioMerge {
             return;
         }
         String home = routing.has("home") ? moved.apply(spec.routing().home()).orElse(nearest) : nearest;
-        if (routing.has("home") || !nearest.equals(region)) {
+        // Clients outside the topology keep their default, which is the nearest endpoint. Their list can name that too.
+        boolean usesNearest = !routing.has("home") && !sketch.regions.contains(region);
+        if (routing.has("home") || (!nearest.equals(region) && !usesNearest)) {
             routing.put("home", home);
         }
         if (routing.has("failover")) {
@@ -312,10 +314,10 @@ final class ScenarioMerge {
                             spec.routing().failover().stream(),
                             Stream.of(spec.routing().home()))
                     .flatMap(each -> moved.apply(each).stream())
-                    .filter(each -> !each.equals(home))
+                    .filter(each -> usesNearest || !each.equals(home))
                     .distinct()
                     .toList();
-            routing.put("failover", others.isEmpty() ? null : others);
+            routing.put("failover", others.size() < (usesNearest ? 2 : 1) ? null : others);
         }
     }
 
