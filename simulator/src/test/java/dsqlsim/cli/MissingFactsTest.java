@@ -131,6 +131,18 @@ class MissingFactsTest {
         return found.group(1);
     }
 
+    @Test
+    void checkListsADefaultThatCanExceedAnObjective() throws IOException {
+        Answer answer = execute(
+                RDS,
+                "check;--set=topology.architecture=dsql-single-region;--set=objectives={zone: {rto: 60s}};"
+                        + "--set=workload.app.application={standby: none}");
+
+        assertThat(answer.status).isZero();
+        assertThat(answer.out.replaceAll("\\s+", " "))
+                .contains("default: application.health-check = uniform(35s, 65s) can exceed the RTO of 60 s for 'zone'");
+    }
+
     /** Executes a command on a scenario. Semicolons separate its words. */
     private Answer execute(String scenario, String command) throws IOException {
         Path file = Files.writeString(folder.resolve("system.yaml"), scenario);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +26,7 @@ public final class ExcessiveDefaults {
 
     /**
      * Each line has some settings, the standard failures whose downtime includes each of them, and the terms that this needs beyond those
-     * of {@code conditions.yaml}. A second setting after {@code *} counts repetitions.
+     * of {@code conditions.yaml}. A time can be a product, or a size divided by a bandwidth.
      */
     private static final String DOWNTIME = """
             application.health-check | zone |
@@ -55,11 +56,15 @@ public final class ExcessiveDefaults {
             backup.dsql-restore-time | mistake | !backup.restore-time
             backup.dsql-restore-time | region | !backup.restore-time !backup.copy-to=none architecture=dsql-single-region
             self-managed.failover-after self-managed.proxy-interval | zone |
-            self-managed.detect self-managed.decide self-managed.repoint | instance zone | !agents !orders !compare.decision-time !operator.decision-time
-            self-managed.promote-time | instance zone | !agents
-            self-managed.provision | zone | self-managed.standby=sync self-managed.sync-strict=on self-managed.standbys=1
+            self-managed.detect self-managed.decide | instance zone | !agents !orders !compare.decision-time !operator.decision-time
+            self-managed.promote-time self-managed.repoint | instance zone | !agents
+            self-managed.provision | zone | agents self-managed.standby=sync self-managed.sync-strict=on self-managed.standbys=1
             self-managed.provision self-managed.validate | instance zone | self-managed.standby=none
-            self-managed.detect self-managed.decide self-managed.provision self-managed.validate | region | further-regions !orders !compare.decision-time !operator.decision-time
+            self-managed.detect self-managed.decide | region | further-regions !orders !compare.decision-time !operator.decision-time
+            self-managed.provision self-managed.validate self-managed.repoint | region | further-regions
+            self-managed.data-size/self-managed.restore-bandwidth | instance zone | architecture=self-managed !backup.assumed-size self-managed.standby=none
+            self-managed.data-size/self-managed.restore-bandwidth | zone | architecture=self-managed !backup.assumed-size agents self-managed.standby=sync self-managed.sync-strict=on self-managed.standbys=1
+            self-managed.data-size/self-managed.restore-bandwidth | region | architecture=self-managed !backup.assumed-size further-regions
             self-managed.provision self-managed.validate self-managed.repoint | mistake |""";
 
     /** The same for the span of the lost commits. */
@@ -92,7 +97,7 @@ public final class ExcessiveDefaults {
     /**
      * A default that can exceed a limit.
      *
-     * @param value the setting with its value, and with that of its factor if it has one
+     * @param value the setting with its value, and with that of its factor or bandwidth
      * @param failure the name of a standard failure, or the id of a fault
      * @param dataLoss true if the limit is the RPO, and false for the RTO
      */
@@ -137,18 +142,22 @@ public final class ExcessiveDefaults {
         }
         List<Excess> found = new ArrayList<>();
         for (String time : fields[0].split(" ", -1)) {
-            List<String> ids = List.of(time.split("\\*", -1));
+            List<String> ids = List.of(time.split("[*/]", -1));
             if (!isDefault(ids.getFirst())) {
                 continue;
             }
-            double nanos = settings.distribution(ids.getFirst()).quantile(QUANTILE)
-                    * (ids.size() > 1 ? settings.number(ids.getLast()) : 1);
-            List<String> values =
-                    ids.stream().map(id -> id + " = " + settings.text(id)).toList();
+            boolean copies = time.contains("/");
+            double second = ids.size() > 1 ? settings.number(ids.getLast()) : 1;
+            double nanos = copies
+                    ? 1e9 * settings.number(ids.getFirst()) / second
+                    : settings.distribution(ids.getFirst()).quantile(QUANTILE) * second;
+            String value = ids.stream()
+                    .map(id -> id + " = " + settings.text(id))
+                    .collect(Collectors.joining(copies ? " at " : " times "));
             objectives.forEach((failure, objective) -> {
                 long limit = dataLoss ? objective.rpoNanos() : objective.rtoNanos();
                 if (limit >= 0 && nanos > limit) {
-                    found.add(new Excess(ids.getFirst(), String.join(" times ", values), failure, dataLoss, limit));
+                    found.add(new Excess(ids.getFirst(), value, failure, dataLoss, limit));
                 }
             });
         }

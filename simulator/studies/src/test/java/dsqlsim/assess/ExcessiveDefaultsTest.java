@@ -62,6 +62,11 @@ class ExcessiveDefaultsTest {
                 .containsExactly(settings == null ? new String[0] : settings.split(" ", -1));
     }
 
+    /** A restore copies 100 MB per second. */
+    private static String lasting(String setting, int seconds) {
+        return setting.endsWith("size") ? 100 * seconds + "MB" : seconds + "s";
+    }
+
     /** Each listed default gets 100 s in turn, and the others 1 s. The row's downtime must then show that wait. */
     @ParameterizedTest
     @Tag("long")
@@ -79,10 +84,11 @@ class ExcessiveDefaultsTest {
             mistake  | architecture=aurora-multi-az
             instance | architecture=rds-multi-az
             region   | architecture=aurora-global;aurora-global.headless=on
-            instance | architecture=self-managed;backup.data-size=1MB;self-managed.check-every=1s
+            instance | architecture=self-managed;self-managed.check-every=1s
             zone     | architecture=self-managed;self-managed.standby=sync;self-managed.check-every=1s
-            zone     | architecture=self-managed;self-managed.standby=sync;self-managed.failover=automatic
-            mistake  | architecture=self-managed;backup.data-size=1MB
+            zone     | architecture=self-managed;self-managed.standby=sync;self-managed.failover=automatic;self-managed.check-every=1s
+            mistake  | architecture=self-managed
+            region   | architecture=self-managed;two regions;self-managed.check-every=1s
             """)
     void theSimulatedFailureWaitsForEachListedDefault(String row, String overrides) throws InvalidScenario {
         String system = overrides + ";objectives.failures." + row + ".rto=";
@@ -94,7 +100,7 @@ class ExcessiveDefaultsTest {
         SoftAssertions softly = new SoftAssertions();
         for (String slow : listed) {
             List<String> changed = new ArrayList<>(List.of(system + "1h"));
-            listed.forEach(each -> changed.add(each + (each.equals(slow) ? "=100s" : "=1s")));
+            listed.forEach(each -> changed.add(each + "=" + lasting(each, each.equals(slow) ? 100 : 1)));
             FailureCell cell = FailureCell.standard(read(String.join(";", changed))).stream()
                     .filter(each -> each.kind().equals(row))
                     .findFirst()
