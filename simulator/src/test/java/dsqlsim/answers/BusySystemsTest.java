@@ -10,9 +10,10 @@ import dsqlsim.testing.Campaign;
 import dsqlsim.testing.SearchArea;
 import dsqlsim.testing.Searched;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A stop of known length bounds the RTO under loads that take seconds per request. A {@link UserSystem} is too lightly loaded for that. */
 @Tag("slow")
@@ -40,11 +41,7 @@ class BusySystemsTest {
             FaultResult pause = result.faults().get(0);
             assertThat(ServiceReturn.of(pause).after()).as(paused).isGreaterThan(stop - 1.5);
             // A late request can still wait for the whole queue of a saturated pool.
-            // Long work repeats the pause as a time without successes. A wait for a row lock in that time is a stall.
-            double locked = Objects.requireNonNullElse(result.metrics().get("lock-wait.max"), 0.0);
-            assertThat(LoggedRun.rto(pause.rto()))
-                    .as(paused)
-                    .isBetween(stop - 1.5, stop + (seed % 2 == 0 ? 8 : 1.5 + Math.min(stop, locked)));
+            assertThat(LoggedRun.rto(pause.rto())).as(paused).isBetween(stop - 1.5, stop + (seed % 2 == 0 ? 8 : 1.5));
 
             // DSQL still commits while its storage is paused.
             String refused = system.replace("self-managed", "dsql-single-region") + "faults: [{at: 30s, for: 4s, "
@@ -69,6 +66,24 @@ class BusySystemsTest {
                     .as(unfinished)
                     .isNotEqualTo(PassStatus.PASS);
         }
+    }
+
+    /** No transaction ends 8 s after the pause, because none began in it. A wait for a row lock in that time is no outage. */
+    @ParameterizedTest
+    @CsvSource({"5000, 8", "5000, 14", "800, 1", "800, 2"})
+    void longWorkRepeatsNoPause(int keys, long seed) throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: 90s
+                topology: {architecture: self-managed, regions: [eu-west-1]}
+                workload:
+                  - arrivals: 8/s
+                    keys: {space: %d}
+                    connections: {pool: 300, fill: full}
+                    transactions: {reads: 1, writes: 1, work: 8s}
+                faults: [{at: 30s, for: 6s, pause: {role: database}}]
+                """.formatted(keys);
+        assertThat(rto(text, "seed=" + seed)).isBetween(6.0, 6.1);
     }
 
     private static double rto(String scenario, String... overrides) throws Exception {

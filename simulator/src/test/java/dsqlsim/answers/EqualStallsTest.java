@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The downtime of repeated stalls is their sum, whatever the seed, the load and the pause between them are. */
 @Tag("slow")
@@ -46,6 +47,60 @@ class EqualStallsTest {
                 .isBetween(9.5, 10.1);
     }
 
+    /** Neither reads nor writes meet every stall, because they are rare, or their client waits in the other operation. */
+    @ParameterizedTest
+    @ValueSource(strings = {"clients: {count: 1, think: 100ms}", "clients: {count: 2, think: 200ms}", "arrivals: 1/s"})
+    void fiveStallsOfFewRequestsAreTenSeconds(String load) throws Exception {
+        FaultResult fault = migration(load, "for: 49s, ", 2_000, 8_000, 4);
+        assertThat(fault.downtime().seconds()).isBetween(9.0, 10.1);
+        assertThat(fault.objective().rtoVerdict()).isEqualTo(Verdict.MET);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"clients: {count: 1, think: 100ms}", "clients: {count: 2, think: 200ms}", "arrivals: 1/s"})
+    void eachOccurrenceOfARepeatedPauseIsJudgedAlone(String load) throws Exception {
+        FaultResult fault = under(load, "for: 2s, every: 10s, count: 5, pause: {role: writer}", "15s", 3);
+        assertThat(fault.downtime().seconds()).isBetween(2.0, 2.1);
+    }
+
+    /** Packet loss delays five requests of one client by seconds. They can be five stalls, or a share of failures that lasts for 60 s. */
+    @ParameterizedTest
+    @CsvSource({"10s, MISSED", "40s, UNKNOWN", "70s, MET"})
+    void stallsWithoutARecoveryAllowTwoReadings(String limit, Verdict expected) throws Exception {
+        String loss = "for: 60s, impair: {isolate: [us-east-1], loss: 20%, clients: true}";
+        FaultResult fault = under("clients: {count: 1, think: 100ms}", loss, limit, 6);
+        assertThat(fault.objective().rtoVerdict()).isEqualTo(expected);
+        assertThat(fault.rto())
+                .filteredOn(each -> each.operation().equals("write"))
+                .singleElement()
+                .satisfies(each -> {
+                    assertThat(each.seconds()).isBetween(59.0, 61.0);
+                    assertThat(each.seconds() - each.downtime().undecided()).isBetween(11.0, 16.0);
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aSteadyShareOfFailuresIsNoSeriesOfStalls(int clients) throws Exception {
+        String loss = "for: 60s, impair: {isolate: [us-east-1], loss: 30%, clients: true}";
+        for (long seed = 1; seed <= 4; seed++) {
+            FaultResult fault = under("timeout: 2s, clients: {count: " + clients + ", think: 100ms}", loss, "40s", seed);
+            assertThat(fault.objective().rtoVerdict()).isEqualTo(Verdict.MISSED);
+        }
+    }
+
+    private static FaultResult under(String load, String fault, String limit, long seed) throws Exception {
+        String text = """
+                dsqlsim: 1
+                duration: 120s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload: [{name: app, %s, transactions: {writes: 1}}]
+                faults: [{at: 20s, %s}]
+                objectives: {rto: %s}
+                """.formatted(load, fault, limit);
+        return new LoggedRun(text, "seed=" + seed).result.faults().getFirst();
+    }
+
     /** Without an end, the stalls would exceed any objective in a longer run. */
     @ParameterizedTest
     @CsvSource(
@@ -74,6 +129,8 @@ class EqualStallsTest {
                     "arrivals: 10/s",
                     "arrivals: 30/s",
                     "arrivals: 100/s",
+                    "clients: {count: 1, think: 100ms}",
+                    "clients: {count: 2, think: 200ms}",
                     "clients: {count: 3, think: 200ms}",
                     "clients: {count: 20, think: 500ms}");
             int stall = choices.between(2_000, 4_000);
@@ -82,11 +139,9 @@ class EqualStallsTest {
             String length = "for: " + (count * (stall + pause) - 100) + "ms, ";
             double seconds =
                     migration(load, length, stall, pause, seed).downtime().seconds();
-            // A stall shows only from its first request on. Three clients can all wait in reads, so that writes miss a
-            // stall.
-            double least = (load.contains("count: 3") ? count / 2.0 : count) * (stall / 1e3 - 1);
-            // A few requests per second cannot always show that a pause is more than chance.
-            double most = count * (stall + (load.equals("arrivals: 5/s") ? pause : 300)) / 1e3;
+            // A stall shows only from its first request on.
+            double least = count * (stall / 1e3 - 1);
+            double most = count * (stall + 300) / 1e3;
             if (seconds < least || seconds > most) {
                 FailingInput.save(
                         Long.toString(seed), MIGRATION.formatted(load, length, stall, pause) + "seed: " + seed);

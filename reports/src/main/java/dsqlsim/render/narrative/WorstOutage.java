@@ -1,6 +1,7 @@
 package dsqlsim.render.narrative;
 
 import dsqlsim.diagnosis.OutageCause;
+import dsqlsim.report.Degradation;
 import dsqlsim.report.Downtime;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
@@ -32,6 +33,9 @@ import java.util.stream.Stream;
 public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time, double seconds) {
     /** If at least this share of the unserved requests failed, the outage is reported as failures and not as delays. */
     private static final double MOSTLY = 0.9;
+
+    /** If the requests leave more than this of an open outage unproven, no sentence claims that it lasted until the run ended. */
+    private static final double SILENT_SECONDS = 10;
 
     private static final List<RecoveryPhase> QUEUES = List.of(
             RecoveryPhase.CATCH_UP, RecoveryPhase.SATURATION, RecoveryPhase.SCALE, RecoveryPhase.CONNECTION_STORM);
@@ -317,9 +321,21 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
                 ? ""
                 : longest(all(result, fault).stream()
                                 .filter(each -> each.time.operation().equals(operation)))
-                        .filter(each -> each.seconds > 0)
+                        .filter(each -> each.seconds > 0 && !hasSameHungClients(each))
                         .map(each -> " " + Words.capitalized(beside(each, Words.plural(operation))))
                         .orElse("");
+    }
+
+    /** Clients that hang send neither reads nor writes, so one sentence covers both. */
+    private boolean hasSameHungClients(WorstOutage other) {
+        Degradation own = degraded().map(ServiceReturn::degradation).orElse(null);
+        ServiceReturn others = ServiceReturn.of(other.time);
+        return own != null
+                && own.clients() != null
+                && !stopsService(other.time)
+                && others.degradation() != null
+                && own.clients().equals(others.degradation().clients())
+                && own.workload().equals(others.degradation().workload());
     }
 
     private String beside(WorstOutage other, String requests) {
@@ -366,7 +382,16 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
         String what = degraded()
                 .map(each -> time.recovered() ? each.sentence(Extent.of(seconds, true)) : each.sentence())
                 .orElseGet(() -> Words.capitalized(subject()) + " " + course() + "." + queue());
-        return what + later() + shared();
+        return what + readings() + later() + shared();
+    }
+
+    /** Returns a space and a sentence with the range of the downtime, if the requests allow two readings. */
+    private String readings() {
+        return downtime() == null || downtime().undecided() < 1 || !time.recovered()
+                ? ""
+                : " Requests were served between stalls, perhaps by chance, so the downtime lies between "
+                        + Figures.duration(time.seconds() - downtime().undecided()) + " and "
+                        + Figures.duration(time.seconds()) + ".";
     }
 
     private String later() {
@@ -383,6 +408,10 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
             double begun = FaultWords.begun(fault, time);
             double observed = result.run().simulated() - begun;
             if (!runs && !fault.downtime().is(ExtentKind.UNTIL_REPAIR)) {
+                double proven = fault.downtime().seconds();
+                if (proven > 0 && observed - proven > SILENT_SECONDS && causes().size() == 1) {
+                    return effect() + " from " + Figures.instant(begun) + " for at least " + Figures.duration(proven);
+                }
                 return effect() + " from " + Figures.instant(begun) + " until the run ended "
                         + Figures.duration(observed) + " later";
             }

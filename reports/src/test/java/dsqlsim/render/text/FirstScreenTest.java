@@ -63,7 +63,8 @@ class FirstScreenTest {
                 null,
                 null,
                 null,
-                null);
+                null,
+                0);
     }
 
     private static ObjectiveResult objective(Verdict rto) {

@@ -7,6 +7,7 @@ import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.words.PhaseClause;
 import dsqlsim.words.Words;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A period in which the database answered, but some requests failed or were late.
@@ -20,8 +21,20 @@ import dsqlsim.words.Words;
  * @param ended false if it lasted until the end of the run
  * @param shares the unserved requests, as shares of three totals
  * @param cause the main reason why these requests were unserved
+ * @param clients the closed-loop clients that hung; null unless each of them waited for only one request
  */
-@JsonPropertyOrder({"region", "operation", "workload", "transaction", "from", "seconds", "ended", "shares", "cause"})
+@JsonPropertyOrder({
+    "region",
+    "operation",
+    "workload",
+    "transaction",
+    "from",
+    "seconds",
+    "ended",
+    "shares",
+    "cause",
+    "clients"
+})
 public record Degradation(
         @JsonProperty(required = true) String region,
         @JsonProperty(required = true) String operation,
@@ -31,7 +44,8 @@ public record Degradation(
         @JsonProperty(required = true) double seconds,
         @JsonProperty(required = true) boolean ended,
         @JsonProperty(required = true) UnservedShares shares,
-        @JsonProperty(required = true) DegradationCause cause) {
+        @JsonProperty(required = true) DegradationCause cause,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable HungClients clients) {
 
     /** If at least this share of the unserved requests failed, they are reported as failures and not as delays. */
     private static final double MOSTLY = 0.9;
@@ -55,6 +69,17 @@ public record Degradation(
             double ofWorkload,
 
             @JsonProperty(value = "of-all", required = true) double ofAll) {}
+
+    /**
+     * The clients of a closed loop that hung, in reads or in writes.
+     *
+     * @param hung the largest number of them that waited at the same time
+     * @param total the number of the workload's clients
+     */
+    @JsonPropertyOrder({"hung", "total"})
+    public record HungClients(
+            @JsonProperty(required = true) int hung,
+            @JsonProperty(required = true) int total) {}
 
     /**
      * The main reason for a degradation.
@@ -86,7 +111,10 @@ public record Degradation(
 
     String text(String length) {
         String row = RecoveryPhase.CONTENTION.is(cause.kind) && cause.subject != null ? " on " + cause.subject : "";
-
+        if (clients != null) {
+            return Figures.count(clients.hung) + " of " + Figures.count(clients.total) + " clients in " + region
+                    + " (workload " + workload + ") hung" + row + length + reason();
+        }
         return Figures.coarseShare(shares.unserved) + " of " + requests() + " " + effect() + row + length + reason();
     }
 

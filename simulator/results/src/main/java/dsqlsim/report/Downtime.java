@@ -24,6 +24,8 @@ import java.util.Objects;
  * @param evidence the findings behind the phases and the attribution; null in older files
  * @param longest the longest of the outages that add up to the recovery time, in seconds; null if that time is a single outage
  * @param outages all outages in the order of time; empty up to 0.9.0.
+ * @param undecided the seconds of the recovery time in which requests were served between stalls, perhaps only by chance. The requests
+ *     also allow a recovery time that is this much shorter.
  */
 @JsonPropertyOrder({
     "transaction",
@@ -39,7 +41,8 @@ import java.util.Objects;
     "service",
     "evidence",
     "longest",
-    "outages"
+    "outages",
+    "undecided"
 })
 public record Downtime(
         @JsonInclude(JsonInclude.Include.NON_NULL) String transaction,
@@ -61,7 +64,8 @@ public record Downtime(
         @JsonInclude(JsonInclude.Include.NON_NULL) ServiceReturn service,
         @JsonInclude(JsonInclude.Include.NON_NULL) OutageEvidence evidence,
         @JsonInclude(JsonInclude.Include.NON_NULL) Double longest,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OutageSpan> outages) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OutageSpan> outages,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) double undecided) {
     /** An outage is partial if a smaller share of the requests is unserved. */
     public static final double NEARLY_ALL = 0.9;
 
@@ -92,6 +96,7 @@ public record Downtime(
                 service,
                 other,
                 longest,
-                outages);
+                outages,
+                undecided);
     }
 }

@@ -50,6 +50,7 @@ class ServiceReturnTest {
                 100,
                 ended,
                 new UnservedShares(0.61, 0.61, 0.04, 0.012),
-                new DegradationCause("contention", "promotion(1)", 0.029, 0.08));
+                new DegradationCause("contention", "promotion(1)", 0.029, 0.08),
+                null);
     }
 }

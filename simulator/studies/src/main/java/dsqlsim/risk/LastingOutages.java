@@ -63,7 +63,8 @@ final class LastingOutages {
                 seen.seconds(),
                 false,
                 seen.shares(),
-                seen.cause());
+                seen.cause(),
+                seen.clients());
         return open.text().replace(" until the run ended", "");
     }
 

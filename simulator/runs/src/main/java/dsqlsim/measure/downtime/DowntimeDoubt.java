@@ -38,7 +38,7 @@ record DowntimeDoubt(DoubtKind kind, SeriesId series, double amount) {
         SILENT_BEFORE_OUTAGE,
         /** The outage may have ended in a silence before the next served request. */
         SILENT_AFTER_OUTAGE,
-        /** The downtime exceeds the objective by less than the time to which requests show the ends of its outages. */
+        /** The downtime exceeds the objective only by time that no request resolves: the ends of its outages, or pauses in them. */
         UNRESOLVED_END,
         /** The outage may have ended in a silence before the end of the run. */
         SILENT_AT_END,

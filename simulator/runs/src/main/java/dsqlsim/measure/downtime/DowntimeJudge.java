@@ -214,6 +214,7 @@ final class DowntimeJudge {
                 silenceNanos += pauseNanos(outage.to());
                 unresolvedNanos += Math.max(0, certain - outage.nanosUntil(outage.lastEvidence()));
             }
+            unresolvedNanos += outage.undecidedNanosUntil(outage.from() + certain);
             shownNanos += shown;
             certainNanos += certain;
         }

@@ -118,11 +118,13 @@ public record FaultRecovery(
         SeriesId id = series.id();
         SeriesCharges charged =
                 new SeriesCharges(id, charges.of(series, series.outages(), id.ofClients())).withPauses(series);
+        OutageDetails details = new OutageDetails(run, fault, Set.of());
         List<Exposure> exposures = new ArrayList<>();
         for (Injection each : run.injectionsOf(fault)) {
             long at = each.at();
             exposures.add(new Exposure(each, series.firstRequest(at) - at, run.firstRequest(at) - at));
-            if (PlanQueries.isMistake(entry) && id.carriesTransactions()) {
+            boolean lost = charged.unfinished() != null && details.lostItsRegion(id, each);
+            if ((PlanQueries.isMistake(entry) || lost) && id.carriesTransactions()) {
                 charged = charged.spanning(each, series.profile());
             }
         }
@@ -132,7 +134,6 @@ public record FaultRecovery(
                 && !series.profile().grid().endsServed()
                 && series.profile().down(charged.unfinished()).stream()
                         .anyMatch(each -> each.to() == FaultWindows.NEVER);
-        OutageDetails details = new OutageDetails(run, fault, Set.of());
         boolean released = !charged.charges().isEmpty()
                 && details.endedWithOrphanedLocks(series, charged.last().outage());
         boolean overloaded =

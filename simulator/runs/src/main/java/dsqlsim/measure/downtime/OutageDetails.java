@@ -25,6 +25,7 @@ import dsqlsim.measure.plan.MeasurePlan.FaultEntry;
 import dsqlsim.measure.plan.ScenarioTraits.ClientTraits;
 import dsqlsim.report.Degradation;
 import dsqlsim.report.Degradation.DegradationCause;
+import dsqlsim.report.Degradation.HungClients;
 import dsqlsim.report.Degradation.UnservedShares;
 import dsqlsim.report.Downtime;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -40,6 +41,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Describes the outages that are charged to one fault: their two figures, their phases and the remedies that are left. */
 final class OutageDetails {
@@ -126,7 +128,11 @@ final class OutageDetails {
                         outage.ended() && series.id().ofClients() ? main.spread(sum) : List.of(),
                         waits),
                 outage.ended() && found.worst().size() > 1 ? (Double) (outage.nanos() / 1e9) : null,
-                spans(all, mayResume));
+                spans(all, mayResume),
+                found.worst().stream()
+                                .mapToLong(each -> each.outage().undecidedNanosUntil(run.runEnd()))
+                                .sum()
+                        / 1e9);
         Double seconds = outage.ended() ? (Double) (found.nanos() / 1e9) : null;
         return time(series, outage.from() / 1e9, seconds, outage.ended() ? parts : Map.of(), workload, downtime);
     }
@@ -365,7 +371,31 @@ final class OutageDetails {
                         phases.subjects().get(kind),
                         commitLatency(series, Phases.BEFORE),
                         commitLatency(
-                                series, phaseOf(part, degraded.charge.causes().get(0)))));
+                                series, phaseOf(part, degraded.charge.causes().get(0)))),
+                hungClients(series, period));
+    }
+
+    /** Returns the clients of a closed loop that hung in a period; null if they went on to send further unserved requests. */
+    private @Nullable HungClients hungClients(MeasuredSeries series, Period period) {
+        SeriesId id = series.id();
+        int hung = series.grid().hungClients(period);
+        return id.carriesMix() && hung > 0 && series.grid().unserved(period) <= hung
+                ? new HungClients(
+                        evidence.scale().clients(id.workload(), hung, id.clients()),
+                        evidence.scale().clients(id.workload(), id.clients(), id.clients()))
+                : null;
+    }
+
+    /** Returns true if the only region that the clients of a series use is still lost, and nothing has reacted to that. */
+    boolean lostItsRegion(SeriesId series, Injection injection) {
+        List<ClientTraits> clients = clientsOf(series);
+        return entry.kind().equals("region-outage")
+                && injection.healed() == FaultWindows.NEVER
+                && !clients.isEmpty()
+                && clients.stream()
+                        .allMatch(each -> !each.failsOver()
+                                && each.home() == evidence.traits().faultRegions().get(fault))
+                && evidence.marks().all().firstIndex(injection.at() + 1, Long.MAX_VALUE, _ -> true) < 0;
     }
 
     /** The median commit latency of a series' workload in a phase, in seconds; null without one. */

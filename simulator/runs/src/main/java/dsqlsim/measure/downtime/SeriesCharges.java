@@ -57,8 +57,8 @@ record SeriesCharges(SeriesId series, List<Charge> charges) {
     }
 
     /**
-     * Joins the outages that a mistake started into one that covers its whole duration. The data is damaged between requests too,
-     * however rare they are.
+     * Joins the outages that a mistake or a lost region started into one that covers its whole duration. The data is damaged or
+     * unavailable between requests too, however rare they are.
      */
     SeriesCharges spanning(Injection mistake, ServiceProfile profile) {
         List<Charge> started = charges.stream()
@@ -71,8 +71,8 @@ record SeriesCharges(SeriesId series, List<Charge> charges) {
         long to = Math.max(
                 mistake.healed(), started.get(started.size() - 1).outage().to());
         ServiceOutage part = profile.part(longest.outage(), mistake.at(), to);
-        ServiceOutage whole =
-                new ServiceOutage(mistake.at(), to, Math.min(to, profile.runEnd()), part.sample(), part.detectors());
+        ServiceOutage whole = new ServiceOutage(
+                mistake.at(), to, Math.min(to, profile.runEnd()), part.sample(), part.detectors(), List.of());
         List<Charge> all = new ArrayList<>(charges);
         all.set(all.indexOf(started.get(0)), new Charge(whole, longest.causes(), longest.certainUntil()));
         started.subList(1, started.size()).forEach(all::remove);

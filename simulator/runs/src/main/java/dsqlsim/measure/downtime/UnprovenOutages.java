@@ -66,8 +66,11 @@ record UnprovenOutages(RunOutages run, int fault, FaultEntry entry) {
             SeriesDowntime judged, Injection injection, long rtoNanos, Predicate<ServiceOutage> counts) {
         MeasuredSeries series = run.series(judged.series());
         long to = Math.min(injection.healed(), run.runEnd());
-        long from = run.outagesTouching(series.id(), injection.at(), to).stream()
-                .filter(each -> each.from() < to && counts.test(each))
+        List<ServiceOutage> outages = run.outagesTouching(series.id(), injection.at(), to);
+        // Stalls that each ended with a recovery are no chance clusters, however few requests they have.
+        boolean recovered = outages.stream().allMatch(series::endedByRecovery);
+        long from = outages.stream()
+                .filter(each -> each.from() < to && (counts.test(each) || (recovered && each.to() < to)))
                 .mapToLong(ServiceOutage::to)
                 .reduce(injection.at(), Math::max);
         boolean decisive =

@@ -57,6 +57,11 @@ public record MeasuredSeries(
         return firstRequests.get(injectedAt);
     }
 
+    /** Returns true if a repair or a recovery step ended the last stall of an outage. */
+    public boolean endedByRecovery(ServiceOutage outage) {
+        return found.pauses().endedByRecovery(outage);
+    }
+
     /** Returns true if a period of several outages has a pause in which requests were served. */
     public boolean hasServedPause(ServiceOutage joined) {
         return found.pauses().divided(joined).size() > 1;

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Limits the outages of a region's new connections to the time in which clients needed a connection. A pool connects only on demand, so the
- * time until its next attempt is no downtime.
+ * time until its next attempt is no downtime. Neither is a late login that succeeds while transactions are served.
  *
  * @param profile the connection attempts of the region
  * @param transactions the outages of the region's reads and writes
@@ -26,12 +26,13 @@ record NeededConnections(ServiceProfile profile, List<SeriesOutages> transaction
             long last = grid.lastUnservedBefore(at - profile.withinNanos());
             long next = grid.firstUnservedFrom(at - profile.withinNanos());
             boolean alone = windows.injections().touching(at - 1, at - 1).isEmpty();
-            if (last < rest.from() || next > outage.lastEvidence() || !(alone || followsInjection(at, next))) {
+            boolean renews = alone || followsInjection(at, next) || wereOnlyLate(last);
+            if (last < rest.from() || next > outage.lastEvidence() || !renews) {
                 continue;
             }
             long end = Math.min(at, next);
             ServiceOutage first = whileNeeded(new ServiceOutage(
-                    rest.from(), end, last, grid.sample(new Period(rest.from(), end)), rest.detectors()));
+                    rest.from(), end, last, grid.sample(new Period(rest.from(), end)), rest.detectors(), List.of()));
             if (first.to() == end && end - last > profile.withinNanos() && servesIn(new Period(last, end))) {
                 first = profile.part(first, first.from(), last);
             }
@@ -65,17 +66,27 @@ record NeededConnections(ServiceProfile profile, List<SeriesOutages> transaction
                 .reduce(outage.from(), Math::max);
         Period rest = new Period(back, outage.to());
         boolean servedAgain = outage.to() - back > profile.withinNanos() && servesIn(rest);
-        if (!servedAgain) {
+        boolean harmless = back == outage.from() && profile.grid().failedOfUnserved(rest) == 0;
+        if (!servedAgain && !harmless) {
             return outage;
         }
         // Attempts that began just as service returned do not show that connections kept failing.
         Period later = back > outage.from() ? new Period(back + profile.withinNanos(), outage.to()) : rest;
-        if (profile.grid().sample(later).unserved() < RULES.fewestUnserved()) {
+        if (profile.grid().failed(later) < RULES.fewestUnserved()) {
             return profile.part(outage, outage.from(), back);
+        }
+        long last = profile.grid().lastUnservedBefore(outage.to());
+        if (wereOnlyLate(last)) {
+            return profile.part(outage, outage.from(), profile.grid().lastFailedUpTo(last));
         }
         return outage.endsInSilence(profile.runEnd())
                 ? profile.part(outage, outage.from(), outage.lastEvidence())
                 : outage;
+    }
+
+    /** Returns true if no attempt failed for a lasting time up to an unserved one. */
+    private boolean wereOnlyLate(long unservedAt) {
+        return unservedAt - profile.grid().lastFailedUpTo(unservedAt) > RULES.lastingNanos();
     }
 
     private boolean servesIn(Period period) {

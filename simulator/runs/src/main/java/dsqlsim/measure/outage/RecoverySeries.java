@@ -3,6 +3,7 @@ package dsqlsim.measure.outage;
 import static dsqlsim.measure.counts.OutageRules.RULES;
 
 import dsqlsim.collect.LongMap;
+import dsqlsim.collect.TimedList;
 import dsqlsim.measure.counts.FaultWindows;
 import dsqlsim.measure.counts.Latency.Histogram;
 import dsqlsim.measure.counts.Period;
@@ -15,9 +16,14 @@ import dsqlsim.measure.plan.MeasurePlan.FaultEntry;
 import dsqlsim.report.FaultResult.Slower;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One series of requests, such as the writes of a workload, while the run lasts. Before the first fault it keeps the requests of the
@@ -50,12 +56,20 @@ final class RecoverySeries {
 
     private FaultWindows windows;
     private long open;
+    /** For the reads or writes of a closed loop, the series of its other operation. */
+    private @Nullable RecoverySeries sibling;
 
     /** {@code marginNanos} is the smallest latency margin of the run. */
     RecoverySeries(SeriesId id, long marginNanos) {
         this.id = id;
         this.marginNanos = marginNanos;
         this.stalls = new StallFinder(marginNanos);
+    }
+
+    /** Links the reads and the writes of a closed loop. A client that waits in one of them sends neither. */
+    void shareClientsWith(RecoverySeries other) {
+        sibling = other;
+        other.sibling = this;
     }
 
     /** True if it can be judged. Transactions always can; other requests need a baseline. */
@@ -255,6 +269,15 @@ final class RecoverySeries {
         RequestJudge requests = measurement.outages;
         requests.finish(end, workingAt);
         measurement.times.finish();
+        List<Stall> found = withMissed(requests.stalls(stalls), stalls.behindLocks.stream());
+        if (sibling != null && sibling.known()) {
+            RequestJudge other = sibling.measurement(rules).outages;
+            other.finish(end, workingAt);
+            requests.grid().shareClientsWith(other.grid());
+            Stream<Stall> whileSilent = other.stalls(sibling.stalls).stream()
+                    .filter(each -> requests.grid().inside(each.period()).requests() == 0);
+            found = withMissed(found, whileSilent);
+        }
         Period latest = new Period(windows.next(0) / 2, windows.next(0) - rules.withinNanos());
         NormalService normal = read != null
                 ? read
@@ -283,8 +306,7 @@ final class RecoverySeries {
         return new MeasuredSeries(
                 id,
                 true,
-                SeriesOutages.join(
-                        profile, lapses, shares, requests.stalls(stalls), requests.slow.history(), transactions),
+                SeriesOutages.join(profile, lapses, shares, found, requests.slow.history(), transactions),
                 requests.limits.limitOf(before.medianNanos()),
                 before.mediansNanos(unseen),
                 measurement.times.slower(before.p95()),
@@ -293,6 +315,22 @@ final class RecoverySeries {
                 normal,
                 trend,
                 stalls.failures(rules.withinNanos()));
+    }
+
+    /** Adds the stalls that no request of this series met, if the same injection stalled it at another time. */
+    private List<Stall> withMissed(List<Stall> own, Stream<Stall> others) {
+        TimedList<Period> periods = new TimedList<>(own.stream().map(Stall::period).toList(), Period::from, Period::to);
+        Set<Long> injections =
+                periods.stream().map(each -> windows.last(each.from())).collect(Collectors.toSet());
+        Stream<Stall> missed = others.filter(each -> {
+            Period stall = each.period();
+            return !each.isOpen()
+                    && injections.contains(windows.last(stall.from()))
+                    && periods.touching(stall.from(), stall.to()).isEmpty();
+        });
+        return Stream.concat(own.stream(), missed)
+                .sorted(Comparator.comparingLong(each -> each.period().from()))
+                .toList();
     }
 
     /** The number of requests so far. */

@@ -3,7 +3,6 @@ package dsqlsim.measure.outage;
 import static dsqlsim.measure.counts.OutageRules.RULES;
 
 import dsqlsim.measure.counts.FaultWindows;
-import dsqlsim.measure.counts.Period;
 import dsqlsim.measure.outage.ServiceOutage.Detector;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,8 +109,8 @@ final class RequestJudge {
     }
 
     /** Returns those stalls of the series that count by this judge's rules. The run must be over. */
-    List<Period> stalls(StallFinder finder) {
-        return finder.stalls(windows, limits.marginNanos, slow);
+    List<Stall> stalls(StallFinder finder) {
+        return finder.stalls(windows, limits.marginNanos, slow, runEnd);
     }
 
     /** The requests that describe the system without faults: the last ones before the first fault if those mostly failed. */

@@ -11,8 +11,10 @@ import dsqlsim.measure.plan.MeasurePlan;
 import dsqlsim.measure.plan.MeasurePlan.MeasuredWorkload;
 import dsqlsim.measure.plan.ScenarioTraits;
 import dsqlsim.txn.Attempt;
+import dsqlsim.txn.Operation;
 import dsqlsim.txn.Outcome;
 import dsqlsim.txn.Plan;
+import dsqlsim.vocabulary.EventTypes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
@@ -35,6 +38,9 @@ public final class RequestRouter {
     public static final int WRITE = 1;
     private static final int CONNECT = 2;
     private static final int SERIES = 3;
+    /** The events that end a stall behind a schema change. */
+    private static final List<String> UNLOCKS =
+            List.of(EventTypes.TABLE_LOCK_RELEASED, EventTypes.TABLE_LOCK_TIMED_OUT);
 
     private final MeasurePlan plan;
     private final Phases phases;
@@ -123,6 +129,11 @@ public final class RequestRouter {
         MeasuredWorkload load = plan.workloads().get(workload);
         RecoverySeries[][] none = {{}, {}};
         RecoverySeries[][] whole = onlyWorkload(load.region()) == workload ? none : withSubset(none, workload, null);
+        if (load.clients() > 0) {
+            IntFunction<RecoverySeries> mix =
+                    each -> whole == none ? origins[SERIES * load.region() + each] : whole[each][0];
+            mix.apply(READ).shareClientsWith(mix.apply(WRITE));
+        }
         for (int kind = 0; kind < load.kinds(); kind++) {
             List<String> types = load.transactions();
             subsets[firstKind[workload] + kind] =
@@ -331,6 +342,14 @@ public final class RequestRouter {
         }
     }
 
+    /** Records the end of a client's wait for one answer. The end of the run also ends a wait. */
+    public void awaited(Attempt attempt, Operation operation, long from, long now) {
+        if (!idle()) {
+            attempt.longestWaitNanos = Math.max(attempt.longestWaitNanos, now - from);
+            withStallFinders(attempt, each -> each.awaited(attempt, operation, from, now));
+        }
+    }
+
     /** An attempt that began at one endpoint and was answered by another was not served by the first. */
     public void ended(Attempt attempt) {
         if (idle()) {
@@ -372,6 +391,18 @@ public final class RequestRouter {
     }
 
     // ---- faults
+
+    /** Notes an event after the first fault. */
+    public void happened(String type, long now) {
+        waits.happened(type, now);
+        if (WaitRecorder.RECOVERIES.contains(type)) {
+            all.forEach(each -> each.stalls.recovered(now));
+        } else if (UNLOCKS.contains(type)) {
+            all.forEach(each -> each.stalls.unlocked(now));
+        } else if (type.equals(EventTypes.TABLE_LOCK_REQUESTED)) {
+            all.forEach(each -> each.stalls.locked(now));
+        }
+    }
 
     /** Notes an injection. The other parameters are those of {@link ReferenceRuns}. */
     public void injected(long now, NormalRun normal, LongFunction<RequestRouter> withoutSlowness) {

@@ -53,9 +53,10 @@ record SeriesOutages(
             ServiceProfile profile,
             List<Lapse> lapses,
             List<ServiceOutage> shares,
-            List<Period> stalls,
+            List<Stall> found,
             List<Period> slow,
             List<SeriesOutages> transactions) {
+        List<Period> stalls = found.stream().map(Stall::period).toList();
         List<ServiceOutage> counted = new ArrayList<>(profile.exact());
         List<ServiceOutage> tolerated = new ArrayList<>();
         for (ServiceOutage share : shares) {
@@ -81,7 +82,7 @@ record SeriesOutages(
                 stalled.exact().subList(profile.exact().size(), stalled.exact().size()));
 
         List<ServiceOutage> outages = new ArrayList<>();
-        ServedPauses pauses = new ServedPauses(stalled, lapses, stalls, slow);
+        ServedPauses pauses = new ServedPauses(stalled, lapses, found, slow);
         for (ServiceOutage joined : bridged(sorted(all), stalled.grid(), stalled.windows())) {
             for (ServiceOutage each : pauses.divided(joined)) {
                 outages.addAll(
@@ -90,7 +91,7 @@ record SeriesOutages(
                                 : new NeededConnections(stalled, transactions).needed(each));
             }
         }
-        UnservedTime time = new UnservedTime(stalled, stalls, List.of());
+        UnservedTime time = new UnservedTime(stalled, stalls);
         outages.replaceAll(
                 each -> profile.grid().isClosedLoop() || stalls.stream().anyMatch(each.period()::overlaps)
                         ? time.weighted(each)
@@ -110,7 +111,8 @@ record SeriesOutages(
                 Set<Detector> detectors = EnumSet.noneOf(Detector.class);
                 detectors.addAll(last.detectors());
                 detectors.addAll(each.detectors());
-                merged.set(merged.size() - 1, new ServiceOutage(last.from(), to, evidence, sample, detectors));
+                merged.set(
+                        merged.size() - 1, new ServiceOutage(last.from(), to, evidence, sample, detectors, List.of()));
             } else {
                 merged.add(each);
             }

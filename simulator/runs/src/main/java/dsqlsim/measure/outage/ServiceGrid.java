@@ -28,6 +28,8 @@ public final class ServiceGrid {
         long waitTimes;
         /** The mean number of waiting clients; set by {@link #finish}. */
         double waiting;
+        /** The mean number of clients that waited in the other operation; set by {@link #shareClientsWith}. */
+        double waitingElsewhere;
 
         /** True if no request began here, and none of the preceding cell with requests was served; set by {@link #finish}. */
         boolean afterFailures;
@@ -114,6 +116,24 @@ public final class ServiceGrid {
         }
     }
 
+    /**
+     * Adds the clients that wait in the other operation of a closed loop, wherever one also waits in this one. Otherwise each operation would
+     * show only its part of the clients that hang. Both grids must be finished.
+     */
+    void shareClientsWith(ServiceGrid other) {
+        for (int i = 0; i < size; i++) {
+            if (hasWaitingClient(i)) {
+                Period cell = new Period(from(i), from(i + 1));
+                double clientNanos = 0;
+                for (int j = other.index(cell.from()); j <= other.index(cell.to()); j++) {
+                    clientNanos +=
+                            other.cells[j].waiting * cell.commonNanos(new Period(other.from(j), other.from(j + 1)));
+                }
+                cells[i].waitingElsewhere = clientNanos / width;
+            }
+        }
+    }
+
     /** Returns a copy in which every request of a period is unserved. The grid must be finished. */
     ServiceGrid withStall(Period period) {
         ServiceGrid copy = new ServiceGrid(origin, clients, usualRate);
@@ -128,6 +148,7 @@ public final class ServiceGrid {
             CellCounts cell = new CellCounts();
             cell.add(cells[i]);
             cell.waiting = cells[i].waiting;
+            cell.waitingElsewhere = cells[i].waitingElsewhere;
             cell.afterFailures = cells[i].afterFailures;
             cell.requests = Math.max(1, cell.requests);
             cell.unserved = cell.requests;
@@ -163,6 +184,15 @@ public final class ServiceGrid {
     long lastUnservedBefore(long time) {
         int cell = index(time) - 1;
         while (cell >= 0 && cells[cell].last < 0) {
+            cell--;
+        }
+        return cell < 0 ? -1 : cells[cell].last;
+    }
+
+    /** Returns the last time at which a request was unserved in a cell with a failure, up to the cell that holds a time; or -1. */
+    long lastFailedUpTo(long time) {
+        int cell = index(time);
+        while (cell >= 0 && cells[cell].failed == 0) {
             cell--;
         }
         return cell < 0 ? -1 : cells[cell].last;
@@ -259,16 +289,7 @@ public final class ServiceGrid {
 
     /** The share of client time spent waiting for unserved requests; 0 for an open loop. */
     double waitingShare(int cell) {
-        return clients == 0 ? 0 : Math.min(1, cells[cell].waiting / clients);
-    }
-
-    /** Returns the mean of that share over a period. */
-    double waitingShare(Period period) {
-        double nanos = 0;
-        for (int i = index(period.from()); i <= index(period.to()); i++) {
-            nanos += waitingShare(i) * period.commonNanos(new Period(from(i), from(i + 1)));
-        }
-        return nanos / period.nanos();
+        return clients == 0 ? 0 : Math.min(1, (cells[cell].waiting + cells[cell].waitingElsewhere) / clients);
     }
 
     boolean isClosedLoop() {
@@ -288,9 +309,24 @@ public final class ServiceGrid {
     public int hungClients(Period period) {
         double most = 0;
         for (int i = index(period.from()); i <= index(period.to()); i++) {
-            most = Math.max(most, cells[i].waiting);
+            most = Math.max(most, cells[i].waiting + cells[i].waitingElsewhere);
         }
         return (int) Math.min(clients, Math.round(most));
+    }
+
+    /** Returns the number of unserved requests that began in the cells which overlap a period. It is not weighted by time. */
+    public long unserved(Period period) {
+        return Arrays.stream(cells, index(period.from()), index(period.to()) + 1)
+                .mapToLong(each -> each.unserved)
+                .sum();
+    }
+
+    /** Returns the number of requests that never succeeded, in the cells of {@link #sample(Period)}. */
+    long failed(Period period) {
+        int first = index(period.from() + width / 2);
+        return Arrays.stream(cells, first, Math.max(first, index(period.to() - width / 2)) + 1)
+                .mapToLong(each -> each.failed)
+                .sum();
     }
 
     /** The share of the unserved requests that never succeeded. */

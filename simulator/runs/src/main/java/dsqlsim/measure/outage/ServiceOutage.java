@@ -3,6 +3,7 @@ package dsqlsim.measure.outage;
 import dsqlsim.measure.counts.FaultWindows;
 import dsqlsim.measure.counts.OutageRules;
 import dsqlsim.measure.counts.Period;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -12,8 +13,10 @@ import java.util.Set;
  * @param lastEvidence the last time at which a request was seen to be unserved
  * @param sample the requests of the period, and those of them that failed or were late
  * @param detectors those whose periods it consists of
+ * @param undecidedPauses the pauses between its stalls in which requests were served, perhaps only by chance
  */
-public record ServiceOutage(long from, long to, long lastEvidence, Sample sample, Set<Detector> detectors) {
+public record ServiceOutage(
+        long from, long to, long lastEvidence, Sample sample, Set<Detector> detectors, List<Period> undecidedPauses) {
     /** The ways in which an outage shows. */
     public enum Detector {
         /** Too few requests of each window were served; see {@link RequestJudge}. */
@@ -25,16 +28,20 @@ public record ServiceOutage(long from, long to, long lastEvidence, Sample sample
     }
 
     public ServiceOutage(long from, long to, long lastEvidence, Sample sample, Detector detector) {
-        this(from, to, lastEvidence, sample, Set.of(detector));
+        this(from, to, lastEvidence, sample, Set.of(detector), List.of());
     }
 
     /** The same outage with another end. */
     public ServiceOutage endingAt(long end) {
-        return new ServiceOutage(from, end, lastEvidence, sample, detectors);
+        return new ServiceOutage(from, end, lastEvidence, sample, detectors, undecidedPauses);
     }
 
     public ServiceOutage withSample(Sample other) {
-        return new ServiceOutage(from, to, lastEvidence, other, detectors);
+        return new ServiceOutage(from, to, lastEvidence, other, detectors, undecidedPauses);
+    }
+
+    ServiceOutage withUndecidedPauses(List<Period> pauses) {
+        return new ServiceOutage(from, to, lastEvidence, sample, detectors, pauses);
     }
 
     public boolean ended() {
@@ -61,9 +68,15 @@ public record ServiceOutage(long from, long to, long lastEvidence, Sample sample
         return period().nanos();
     }
 
-    /** The last part of a finished outage, in which no request shows whether service was back. */
+    /** Returns the time in which no request shows whether service was back: its undecided pauses, and the last part of a finished outage. */
     public long unresolvedNanos() {
-        return ended() ? to - lastEvidence : 0;
+        return undecidedNanosUntil(lastEvidence) + (ended() ? to - lastEvidence : 0);
+    }
+
+    /** Returns the length of its undecided pauses before a time. */
+    public long undecidedNanosUntil(long time) {
+        Period shown = period().until(Math.min(time, lastEvidence));
+        return undecidedPauses.stream().mapToLong(shown::commonNanos).sum();
     }
 
     /** The length up to the end of the run. */

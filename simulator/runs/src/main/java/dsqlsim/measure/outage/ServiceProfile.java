@@ -102,7 +102,8 @@ public record ServiceProfile(
                 to,
                 Math.min(to, outage.lastEvidence()),
                 sample.unserved() == 0 ? outage.sample() : sample,
-                outage.detectors());
+                outage.detectors(),
+                outage.undecidedPauses());
     }
 
     /** The periods of an outage in which service was down. A brief degradation beside one, such as a backlog, belongs to it. */

@@ -126,8 +126,12 @@ final class SlowPeriods {
 
     /** True if service was slow during a gap between successes, or if a kind that the baseline lacks usually takes about as long. */
     boolean mayExplainGap(Period gap) {
-        return history.stream().anyMatch(gap::overlaps)
-                || gap.nanos() <= RULES.latencySpread() * limits.longestUnseenNanos();
+        return history.stream().anyMatch(gap::overlaps) || isUsualForUnseenKind(gap);
+    }
+
+    /** Returns true if a kind that the baseline lacks usually takes about as long as a wait. */
+    boolean isUsualForUnseenKind(Period wait) {
+        return wait.nanos() <= RULES.latencySpread() * limits.longestUnseenNanos();
     }
 
     private boolean isLateSuccess(long number) {

@@ -5,6 +5,7 @@ import static dsqlsim.measure.counts.OutageRules.RULES;
 import dsqlsim.measure.counts.FaultWindows;
 import dsqlsim.measure.counts.Period;
 import dsqlsim.txn.Attempt;
+import dsqlsim.txn.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -12,6 +13,9 @@ import java.util.stream.IntStream;
 /**
  * Finds the stalls of a series: times in which attempts waited or failed, and none succeeded. {@link RequestJudge} compares latencies with
  * the usual ones, so a queue before or after a stall can hide the stall from it. This class looks only at the gaps between successes.
+ *
+ * <p>Long transactions leave long gaps in normal operation. A gap therefore also holds a stall if one answer, such as that to COMMIT, is
+ * late compared with the answers of the preceding success.
  */
 final class StallFinder {
     /** Under an objective below a second, waits are recorded from this fraction of it. Few requests wait through the whole of such a pause. */
@@ -25,6 +29,10 @@ final class StallFinder {
         /** The time for which the preceding success used its connection, without the client's work. */
         long serviceNanos;
 
+        /** The time for which the preceding success waited for its commit, and its longest wait for any answer. */
+        long commitNanos;
+
+        long answerNanos;
         /** The successes per second up to the gap. */
         double rate;
 
@@ -35,6 +43,16 @@ final class StallFinder {
 
         /** True if an attempt failed in the gap. */
         boolean hasFailure;
+        /** The periods in the gap in which one answer was late. They are ordered and disjoint. */
+        final List<Period> lateAnswers = new ArrayList<>(0);
+        /** See {@link Stall#recoveredAt}. */
+        long recoveredAt;
+        /** The last time before the next success at which a schema change requested its lock. */
+        long lockedAt = -1;
+
+        long usualNanos(Operation operation) {
+            return operation == Operation.COMMIT ? commitNanos : answerNanos;
+        }
 
         void include(long waitFrom, long waitTo) {
             from = Math.min(from, Math.max(startNanos, waitFrom));
@@ -48,11 +66,16 @@ final class StallFinder {
 
     private final long marginNanos;
 
+    /** The times without a success in which a schema change held or awaited its lock. Rare requests can miss them. */
+    final List<Stall> behindLocks = new ArrayList<>();
     /** The gaps with a stall, and the latest long gap. The oldest attempt of that gap may not have ended yet. */
     private final List<SuccessGap> gaps = new ArrayList<>();
 
     private SuccessGap current = new SuccessGap();
     private long successes;
+    private final AnswerGaps answers;
+    /** The periods in which statements were late while earlier transactions still committed. The client's work delays their gap. */
+    private final List<Period> beforeWork = new ArrayList<>();
 
     /** True if the run ended while an attempt was overdue. */
     private boolean unfinished;
@@ -60,6 +83,7 @@ final class StallFinder {
     /** {@code marginNanos} is the smallest latency margin of any objective. */
     StallFinder(long marginNanos) {
         this.marginNanos = marginNanos;
+        this.answers = new AnswerGaps(marginNanos);
     }
 
     /** Records an attempt. A conflict is neither a success nor a failure, because it also occurs in normal operation. */
@@ -80,9 +104,14 @@ final class StallFinder {
             Period stop = workload.lastStop();
             waited(Math.max(attempt.startedAt, stop.from()), Math.min(began, stop.to()), began);
         }
-        if (serviceNanos > marginNanos && !waitedInEarlierStall(attempt)) {
-            waited(began + workNanos, now, began + workNanos);
+        long delayNanos = workNanos > marginNanos ? Math.min(serviceNanos, nanosBeforeWork(attempt)) : serviceNanos;
+        if (delayNanos > marginNanos) {
+            waited(now - delayNanos, now, now - delayNanos);
         }
+        // The waits of an attempt that a recovery has released are not the usual ones.
+        boolean released = current.recoveredAt > began;
+        long commitNanos = released ? current.commitNanos : now - attempt.commitSentAt;
+        long answerNanos = released ? current.answerNanos : attempt.longestWaitNanos;
         // A stall could fit into the client's work, so long work does not show that the database served.
         boolean prompt = Math.max(serviceNanos, workNanos) <= marginNanos;
         close(prompt ? servedSince(attempt, began, serviceNanos) : now);
@@ -90,6 +119,59 @@ final class StallFinder {
         successes++;
         current.rate = successes * 1e9 / Math.max(1, now);
         current.serviceNanos = serviceNanos;
+        current.commitNanos = commitNanos;
+        current.answerNanos = answerNanos;
+    }
+
+    /** Records the end of a wait for one answer. The end of the run also ends a wait. */
+    void awaited(Attempt attempt, Operation operation, long from, long now) {
+        Period wait = answers.ended(operation, from, now);
+        if (wait.nanos() <= marginNanos) {
+            return;
+        }
+        boolean longWork = WorkloadProgress.workNanos(attempt.plan) > marginNanos;
+        boolean inOneGap = false;
+        for (int i = gaps.size(); i >= 0 && gap(i).endNanos > wait.from(); i--) {
+            SuccessGap gap = gap(i);
+            Period part = new Period(Math.max(wait.from(), gap.startNanos), Math.min(wait.to(), gap.endNanos));
+            boolean whole = part.nanos() > 0 && wait.nanos() - part.nanos() <= marginNanos;
+            inOneGap |= whole;
+            if ((whole || !longWork) && part.nanos() > LatencyLimits.limitOf(gap.usualNanos(operation), marginNanos)) {
+                add(gap.lateAnswers, part);
+            }
+        }
+        if (longWork && !inOneGap) {
+            add(beforeWork, wait);
+        }
+    }
+
+    /** Adds a period to some ordered ones, and joins it with those that it reaches. */
+    private static void add(List<Period> periods, Period period) {
+        Period joined = period;
+        while (!periods.isEmpty() && periods.getLast().to() >= joined.from()) {
+            Period last = periods.removeLast();
+            joined = new Period(Math.min(last.from(), joined.from()), Math.max(last.to(), joined.to()));
+        }
+        periods.add(joined);
+    }
+
+    /** Records the request of a table lock. A stall can begin with it, as with an injection. */
+    void locked(long now) {
+        current.lockedAt = now;
+    }
+
+    /** Records that a schema change has released its lock, or given up on it. */
+    void unlocked(long now) {
+        long from = Math.max(current.lockedAt, current.startNanos);
+        if (current.lockedAt >= 0 && now - from > marginNanos) {
+            behindLocks.add(new Stall(new Period(from, now), now));
+        }
+        recovered(now);
+    }
+
+    /** Records a repair or a recovery step. */
+    void recovered(long now) {
+        current.recoveredAt = now;
     }
 
     /**
@@ -105,18 +187,13 @@ final class StallFinder {
         return resumed;
     }
 
-    /** A stall before the client's long work delays the success into a later gap. That gap must not count the stall again. */
-    private boolean waitedInEarlierStall(Attempt attempt) {
-        long resumed = attempt.endedAt - attempt.plan.workNanos;
-        if (attempt.plan.workNanos <= marginNanos || attempt.endedAt - attempt.commitSentAt > marginNanos) {
-            return false;
+    private long nanosBeforeWork(Attempt attempt) {
+        Period statements = new Period(attempt.beganAt, attempt.commitSentAt - attempt.plan.workNanos);
+        long nanos = 0;
+        for (int i = beforeWork.size() - 1; i >= 0 && beforeWork.get(i).to() > statements.from(); i--) {
+            nanos += beforeWork.get(i).commonNanos(statements);
         }
-        for (int i = gaps.size() - 1; i >= 0 && gap(i).endNanos + marginNanos > resumed; i--) {
-            if (gap(i).nanos() > marginNanos && gap(i).startNanos <= attempt.beganAt + marginNanos) {
-                return true;
-            }
-        }
-        return false;
+        return nanos;
     }
 
     /** Records an attempt that has been waiting since {@code due} when the run ends. */
@@ -140,44 +217,64 @@ final class StallFinder {
 
     private void close(long endNanos) {
         if (endNanos - current.startNanos > marginNanos) {
-            if (!gaps.isEmpty() && gaps.get(gaps.size() - 1).nanos() <= marginNanos) {
-                gaps.remove(gaps.size() - 1);
+            if (!gaps.isEmpty()
+                    && gaps.getLast().nanos() <= marginNanos
+                    && gaps.getLast().lateAnswers.isEmpty()) {
+                gaps.removeLast();
             }
             current.endNanos = endNanos;
             gaps.add(current);
             current = new SuccessGap();
+            current.recoveredAt = gaps.getLast().recoveredAt;
+            current.lockedAt = gaps.getLast().lockedAt;
         }
         current.from = FaultWindows.NEVER;
         current.hasFailure = false;
+        current.lateAnswers.clear();
     }
 
     /** Returns the stalls after the first fault that exceed those of normal operation, and the preceding service time, by more than a margin. */
-    List<Period> stalls(FaultWindows windows, long withinNanos, SlowPeriods slow) {
+    List<Stall> stalls(FaultWindows windows, long withinNanos, SlowPeriods slow, long runEnd) {
         boolean fine = withinNanos < RULES.windowNanos() && marginNanos <= withinNanos / FINE_STEPS;
         long normalNanos = 0;
-        List<Period> stalls = new ArrayList<>();
-        // After a failure, a request can be in its backoff or in the client's work when the run ends. No attempt is
-        // overdue then.
-        for (int i = 0; i < gaps.size() + (unfinished || (current.hasFailure && successes > 0) ? 1 : 0); i++) {
+        long normalAnswerNanos = 0;
+        List<Stall> stalls = new ArrayList<>();
+        for (int i = 0; i <= gaps.size(); i++) {
             SuccessGap gap = gap(i);
+            List<Period> found = new ArrayList<>();
+            for (Period late : gap.lateAnswers) {
+                if (late.to() <= windows.next(0)) {
+                    normalAnswerNanos = Math.max(normalAnswerNanos, late.nanos());
+                } else if (late.nanos() > withinNanos + 2 * normalAnswerNanos && !slow.isUsualForUnseenKind(late)) {
+                    found.add(late.to() == runEnd ? new Period(late.from(), FaultWindows.NEVER) : late);
+                }
+            }
             long to = Math.min(gap.to, gap.endNanos);
             long injected = windows.last(gap.from);
             boolean waitedSinceFault = fine
                     && injected >= gap.startNanos
                     && gap.from - injected < withinNanos
                     && gap.nanos() > marginNanos + gap.serviceNanos;
+            // After a failure, a request can be in its backoff or in the client's work when the run ends. No attempt is
+            // overdue then.
+            boolean counts = i < gaps.size() || unfinished || (gap.hasFailure && successes > 0);
             if (to <= windows.next(0)) {
                 // The first gap includes the opening of the pool.
                 normalNanos = gap.startNanos == 0
                         ? 0
                         : Math.max(normalNanos, fine && gap.nanos() <= withinNanos ? 0 : gap.nanos());
-            } else if ((waitedSinceFault ? to - injected : gap.nanos())
+            } else if (counts
+                    && (waitedSinceFault ? to - injected : gap.nanos())
                             > withinNanos + gap.serviceNanos + 2 * normalNanos
                     && !(slow.mayExplainGap(new Period(gap.from, to)) && isUsualWhenSlow(gap))) {
-                boolean sinceFault = injected >= Math.max(0, gap.startNanos - withinNanos)
-                        && gap.from - injected < RULES.lastingNanos();
-                stalls.add(new Period(
-                        sinceFault ? injected : gap.from, i == gaps.size() && unfinished ? FaultWindows.NEVER : to));
+                add(found, new Period(gap.from, i == gaps.size() && unfinished ? FaultWindows.NEVER : to));
+            }
+            long servedAt = Math.max(0, gap.startNanos - withinNanos);
+            for (Period each : found) {
+                long fault = Math.max(windows.last(each.from()), gap.lockedAt <= each.from() ? gap.lockedAt : -1);
+                boolean sinceFault = fault >= servedAt && each.from() - fault < RULES.lastingNanos();
+                stalls.add(new Stall(sinceFault ? new Period(fault, each.to()) : each, gap.recoveredAt));
+                servedAt = each.to();
             }
         }
         return stalls;

@@ -17,13 +17,10 @@ public final class UnservedTime {
 
     private final ServiceProfile profile;
     private final TimedList<Period> stalls;
-    /** The grids of all operations in which the clients of a closed loop can wait. */
-    private final List<ServiceGrid> operations;
 
-    UnservedTime(ServiceProfile profile, List<Period> stalls, List<ServiceGrid> operations) {
+    UnservedTime(ServiceProfile profile, List<Period> stalls) {
         this.profile = profile;
         this.stalls = new TimedList<>(stalls, Period::from, Period::to);
-        this.operations = operations;
     }
 
     /** Returns the periods of a workload's reads and writes. They can overlap, and none begins before the first fault. */
@@ -31,11 +28,10 @@ public final class UnservedTime {
         List<MeasuredSeries> own = run.ofClients().stream()
                 .filter(each -> each.id().carriesMix() && each.id().workload() == workload)
                 .toList();
-        List<ServiceGrid> grids = own.stream().map(MeasuredSeries::grid).toList();
         List<DownPeriod> all = new ArrayList<>();
         for (MeasuredSeries series : own) {
             UnservedTime time =
-                    new UnservedTime(series.profile(), series.found().stalls(), grids);
+                    new UnservedTime(series.profile(), series.found().stalls());
             series.outages().forEach(each -> all.addAll(time.periods(each)));
             series.tolerated().forEach(each -> all.addAll(time.periods(each)));
             Stream.concat(time.stalls.stream(), series.failures().stream())
@@ -115,12 +111,7 @@ public final class UnservedTime {
     private Sample sample(int index, Period part, ServiceOutage outage) {
         Period cell = new Period(profile.grid().from(index), profile.grid().from(index + 1));
         Sample counted = profile.grid().sample(index);
-        double waiting = 0;
-        for (ServiceGrid each : operations) {
-            waiting += each.waitingShare(cell);
-        }
-        double share =
-                Math.max(counted.share(), waiting) * cell.nanos() / Math.max(1, cell.commonNanos(outage.period()));
+        double share = counted.share() * cell.nanos() / Math.max(1, cell.commonNanos(outage.period()));
         double requests = counted.requests() * cell.commonNanos(part) / cell.nanos();
         return new Sample(requests, requests * Math.min(1, share));
     }

@@ -21,7 +21,7 @@ public final class WaitRecorder {
     public static final String ABANDONED_LOCKS = "abandoned-locks";
 
     /** The events after which a new attempt can succeed although an older one still hangs. */
-    private static final List<String> RECOVERIES = List.of(
+    static final List<String> RECOVERIES = List.of(
             EventTypes.FAULT_HEALED,
             EventTypes.LEADER_ELECTED,
             EventTypes.STANDBY_PROMOTED,

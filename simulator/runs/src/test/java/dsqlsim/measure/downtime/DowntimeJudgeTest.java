@@ -105,7 +105,7 @@ class DowntimeJudgeTest {
                         .outage(100, 120.5, 119.5)
                         .isAtLeast(
                                 19.5,
-                                "the last 1 s of the downtime decide the verdict, and only more writes of orders would resolve them"),
+                                "1 s of the downtime decide the verdict, and only more writes of orders would resolve them"),
                 new Row("a miss by more than that wait")
                         .outage(100, 121.5, 120.5)
                         .isExactly(21.5),
