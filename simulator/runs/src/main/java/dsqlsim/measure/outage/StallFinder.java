@@ -110,8 +110,8 @@ final class StallFinder {
         }
         // The waits of an attempt that a recovery has released are not the usual ones.
         boolean released = current.recoveredAt > began;
-        long commitNanos = released ? current.commitNanos : now - attempt.commitSentAt;
         long answerNanos = released ? current.answerNanos : attempt.longestWaitNanos;
+        long commitNanos = released ? current.commitNanos : Math.min(answerNanos, now - attempt.commitSentAt);
         // A stall could fit into the client's work, so long work does not show that the database served.
         boolean prompt = Math.max(serviceNanos, workNanos) <= marginNanos;
         close(prompt ? servedSince(attempt, began, serviceNanos) : now);
@@ -243,9 +243,12 @@ final class StallFinder {
             SuccessGap gap = gap(i);
             List<Period> found = new ArrayList<>();
             for (Period late : gap.lateAnswers) {
+                long fault = windows.last(late.from());
+                long from = fine && fault >= gap.startNanos && late.from() - fault < withinNanos ? fault : late.from();
                 if (late.to() <= windows.next(0)) {
-                    normalAnswerNanos = Math.max(normalAnswerNanos, late.nanos());
-                } else if (late.nanos() > withinNanos + 2 * normalAnswerNanos && !slow.isUsualForUnseenKind(late)) {
+                    boolean counts = gap.startNanos > 0 && late.nanos() > withinNanos;
+                    normalAnswerNanos = Math.max(normalAnswerNanos, counts ? late.nanos() : 0);
+                } else if (late.to() - from > withinNanos + 2 * normalAnswerNanos && !slow.isUsualForUnseenKind(late)) {
                     found.add(late.to() == runEnd ? new Period(late.from(), FaultWindows.NEVER) : late);
                 }
             }
