@@ -84,7 +84,8 @@ class EqualStallsTest {
     void aSteadyShareOfFailuresIsNoSeriesOfStalls(int clients) throws Exception {
         String loss = "for: 60s, impair: {isolate: [us-east-1], loss: 30%, clients: true}";
         for (long seed = 1; seed <= 4; seed++) {
-            FaultResult fault = under("timeout: 2s, clients: {count: " + clients + ", think: 100ms}", loss, "40s", seed);
+            FaultResult fault =
+                    under("timeout: 2s, clients: {count: " + clients + ", think: 100ms}", loss, "40s", seed);
             assertThat(fault.objective().rtoVerdict()).isEqualTo(Verdict.MISSED);
         }
     }

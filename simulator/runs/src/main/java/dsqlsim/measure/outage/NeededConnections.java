@@ -26,7 +26,8 @@ record NeededConnections(ServiceProfile profile, List<SeriesOutages> transaction
             long last = grid.lastUnservedBefore(at - profile.withinNanos());
             long next = grid.firstUnservedFrom(at - profile.withinNanos());
             boolean alone = windows.injections().touching(at - 1, at - 1).isEmpty();
-            boolean renews = alone || followsInjection(at, next) || wereOnlyLate(last);
+            boolean onlyLate = last - grid.lastFailedUpTo(last) > RULES.lastingNanos();
+            boolean renews = alone || onlyLate || followsInjection(at, next);
             if (last < rest.from() || next > outage.lastEvidence() || !renews) {
                 continue;
             }
@@ -75,18 +76,13 @@ record NeededConnections(ServiceProfile profile, List<SeriesOutages> transaction
         if (profile.grid().failed(later) < RULES.fewestUnserved()) {
             return profile.part(outage, outage.from(), back);
         }
-        long last = profile.grid().lastUnservedBefore(outage.to());
-        if (wereOnlyLate(last)) {
-            return profile.part(outage, outage.from(), profile.grid().lastFailedUpTo(last));
+        long lastFailed = profile.grid().lastFailedUpTo(outage.to());
+        if (profile.grid().lastUnservedBefore(outage.to()) - lastFailed > RULES.lastingNanos()) {
+            return profile.part(outage, outage.from(), lastFailed);
         }
         return outage.endsInSilence(profile.runEnd())
                 ? profile.part(outage, outage.from(), outage.lastEvidence())
                 : outage;
-    }
-
-    /** Returns true if no attempt failed for a lasting time up to an unserved one. */
-    private boolean wereOnlyLate(long unservedAt) {
-        return unservedAt - profile.grid().lastFailedUpTo(unservedAt) > RULES.lastingNanos();
     }
 
     private boolean servesIn(Period period) {

@@ -71,20 +71,24 @@ final class ServedPauses {
         addOthers(pauses, afterRepairs(outage, ownStalls).stream().filter(each -> !isSlow(each)));
         List<Period> undecided = others(pauses, between.stream().map(StallPause::period));
         ServiceOutage marked = outage.withUndecidedPauses(undecided);
-        List<Period> bad = new ArrayList<>(ownStalls.stream().map(Stall::period).toList());
-        ownLapses.forEach(each -> bad.add(each.outage().period()));
-        boolean hasEnds = inGroups || (!between.isEmpty() && undecided.isEmpty());
-        Period whole = hasEnds ? withoutServedEnds(outage, bad) : outage.period();
         if (pauses.isEmpty()) {
             return List.of(marked);
         }
+        List<Period> bad = new ArrayList<>(ownStalls.stream().map(Stall::period).toList());
+        ownLapses.forEach(each -> bad.add(each.outage().period()));
+        boolean separate = inGroups || (!between.isEmpty() && undecided.isEmpty());
+        return parts(marked, separate ? withoutServedEnds(outage, bad) : outage.period(), pauses);
+    }
+
+    /** Returns the parts of an outage that lie in a period, outside some ordered pauses, and have an unserved request. */
+    private List<ServiceOutage> parts(ServiceOutage outage, Period whole, List<Period> pauses) {
         List<ServiceOutage> parts = new ArrayList<>();
         long from = whole.from();
-        pauses.add(new Period(whole.to(), whole.to()));
-        for (Period pause : pauses) {
+        for (int i = 0; i <= pauses.size(); i++) {
+            Period pause = i < pauses.size() ? pauses.get(i) : new Period(whole.to(), whole.to());
             Period part = new Period(from, pause.from()).until(whole.to());
-            if (part.from() < part.to() && hasUnserved(part)) {
-                parts.add(part(marked, part));
+            if (part.from() < part.to() && part.from() <= outage.lastEvidence() && hasUnserved(part)) {
+                parts.add(part(outage, part));
             }
             from = Math.max(from, pause.to());
         }
