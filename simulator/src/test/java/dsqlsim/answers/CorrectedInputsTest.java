@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.answers.CauseOracle.Grade;
 import dsqlsim.answers.LoggedRun.LoggedRequest;
 import dsqlsim.cli.CommandAnswer;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.MeasuredRange;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.Outages;
 import dsqlsim.report.PassStatus;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.Verdict;
 import dsqlsim.testing.OneSeed;
 import dsqlsim.vocabulary.RecoveryPhase;
 import java.io.IOException;
@@ -33,6 +37,21 @@ class CorrectedInputsTest {
         assertThat(answer("baseline-of-one-second", "run", "--no-checks", "--set", "faults.0.at=" + atSeconds + "s"))
                 .startsWith("PASS")
                 .contains("There was no outage.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.5, UNKNOWN", "1.5, MET", "-0.5, MISSED"})
+    void aLimitBetweenTheFiguresOfTwoRunsIsUnknown(double part, Verdict verdict) throws Exception {
+        String text = text("objective-between-two-figures");
+        FaultResult lax = new LoggedRun(text + UserSystem.objectives("rto: 1h")).result.faults().getFirst();
+        MeasuredRange range = lax.findings().evidence().rto();
+        long millis = Math.round(1000 * (range.least() + part * (range.most() - range.least())));
+        FaultResult strict = new LoggedRun(text + UserSystem.objectives("rto: " + millis + "ms")).result.faults().getFirst();
+        RunResult expected = new LoggedRun(text + "expect: [rto <= " + millis + "ms during first]").result;
+
+        assertThat(range.most() - range.least()).isBetween(0.01, 1.0);
+        assertThat(strict.rto()).isEqualTo(lax.rto());
+        assertThat(strict.objective().rtoVerdict()).isEqualTo(verdict).isEqualTo(expected.expectations().getFirst().verdict());
     }
 
     @Test

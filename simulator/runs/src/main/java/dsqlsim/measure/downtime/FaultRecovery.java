@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The judged downtime of one fault in one run, which may be a control run.
@@ -38,6 +39,7 @@ import java.util.stream.Stream;
  * @param clients the series of clients: each region, followed by its workloads, each followed by its transaction types
  * @param unproven see {@link UnprovenOutages}
  * @param examined the outages of each series of clients and of endpoints, before any limit was applied to them
+ * @param shorter another reading of the downtime, which the run does not rule out; null without one
  */
 public record FaultRecovery(
         RunOutages run,
@@ -45,7 +47,11 @@ public record FaultRecovery(
         List<SeriesDowntime> clients,
         Supplier<RecoveryTimes> lazyTimes,
         Optional<DowntimeDoubt> unproven,
-        List<SeriesEvidence> examined) {
+        List<SeriesEvidence> examined,
+        @Nullable ShorterReading shorter) {
+
+    /** The downtime in the control run without another fault. */
+    record ShorterReading(long nanos, int otherFault) {}
 
     /** The outages that a fault is charged with in one series, with the other evidence about it. */
     record SeriesEvidence(SeriesCharges charged, Observation seen) {
@@ -85,7 +91,7 @@ public record FaultRecovery(
         Supplier<RecoveryTimes> times =
                 new Lazy<>(() -> new RecoveryTimes(run, fault, omitted, clients, tolerated, endpoints));
         return new FaultRecovery(
-                run, fault, clients, times, new UnprovenOutages(run, fault, entry).find(clients), examined);
+                run, fault, clients, times, new UnprovenOutages(run, fault, entry).find(clients), examined, null);
     }
 
     /** Judges the same outages of some series against another limit. The series take the place of {@link #clients}. No figure changes. */
@@ -97,8 +103,19 @@ public record FaultRecovery(
                 .toList();
         List<SeriesDowntime> ofClients =
                 judged.stream().filter(each -> each.series().ofClients()).toList();
-        return new FaultRecovery(
-                run, fault, judged, lazyTimes, new UnprovenOutages(run, fault, limit).find(ofClients), examined);
+        return new FaultRecovery(run, fault, judged, lazyTimes, new UnprovenOutages(run, fault, limit).find(ofClients), examined, null)
+                .withReading(shorter, limitNanos);
+    }
+
+    /** Returns this recovery with a slightly shorter one as its other reading. A limit between the two is undecided. */
+    public FaultRecovery orAsShortAs(FaultRecovery control, int otherFault) {
+        return withReading(new ShorterReading(control.provenNanos(), otherFault), entry().rtoNanos());
+    }
+
+    private FaultRecovery withReading(@Nullable ShorterReading reading, long limitNanos) {
+        boolean between = reading != null && reading.nanos <= limitNanos && limitNanos < provenNanos();
+        Optional<DowntimeDoubt> doubt = between ? Optional.of(new DowntimeDoubt(DoubtKind.SHARED, null, reading.otherFault)) : unproven;
+        return new FaultRecovery(run, fault, clients, lazyTimes, doubt, examined, reading);
     }
 
     private static List<SeriesDowntime> judge(
@@ -201,11 +218,11 @@ public record FaultRecovery(
 
     /** The range of the RTO, which is the downtime of the worst series. */
     public MeasuredRange range() {
-        return doubts().isEmpty()
-                ? MeasuredRange.exactly(clients.stream()
-                        .mapToDouble(each -> each.range().least())
-                        .reduce(0, Math::max))
-                : MeasuredRange.atLeast(provenNanos() / 1e9);
+        if (!doubts().isEmpty()) {
+            return MeasuredRange.atLeast(provenNanos() / 1e9);
+        }
+        double seconds = clients.stream().mapToDouble(each -> each.range().least()).reduce(0, Math::max);
+        return new MeasuredRange(shorter == null ? seconds : provenNanos() / 1e9, seconds);
     }
 
     /** Returns the range of the RTO together with the damage of a mistake, which lasts until a restore ends. */
@@ -225,7 +242,8 @@ public record FaultRecovery(
 
     /** The longest downtime that the requests prove. */
     public long provenNanos() {
-        return clients.stream().mapToLong(SeriesDowntime::provenNanos).reduce(0, Math::max);
+        long nanos = clients.stream().mapToLong(SeriesDowntime::provenNanos).reduce(0, Math::max);
+        return shorter == null ? nanos : Math.min(nanos, shorter.nanos);
     }
 
     /** Returns the downtime of the worst series within a period, as far as the run lasted. */

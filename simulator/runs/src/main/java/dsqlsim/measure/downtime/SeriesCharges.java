@@ -132,15 +132,6 @@ record SeriesCharges(SeriesId series, List<Charge> charges) {
         return nanos(worst());
     }
 
-    /** Returns that downtime if each outage ended with its last evidence. */
-    long resolvedNanos() {
-        return occurrences().stream()
-                .mapToLong(all -> nanos(all)
-                        - all.stream()
-                                .mapToLong(each -> each.outage().unresolvedNanos())
-                                .sum())
-                .reduce(0, Math::max);
-    }
 
     private static long nanos(List<Charge> occurrence) {
         return occurrence.stream().mapToLong(each -> each.outage().nanos()).reduce(0, SeriesCharges::sum);

@@ -68,10 +68,6 @@ public record ServiceOutage(
         return period().nanos();
     }
 
-    /** Returns the time in which no request shows whether service was back: its undecided pauses, and the last part of a finished outage. */
-    public long unresolvedNanos() {
-        return undecidedNanosUntil(lastEvidence) + (ended() ? to - lastEvidence : 0);
-    }
 
     /** Returns the length of its undecided pauses before a time. */
     public long undecidedNanosUntil(long time) {

@@ -1,10 +1,4 @@
-# The run as written has 11.9 s, and the run without the take-out has 11.6 s. The objective lies between them.
-# kind: If a repeating fault overlaps another, its RTO can come from the run as written or from a control run. An objective between the two figures gets the higher one, and is UNKNOWN.
-# check: ObjectiveOnlyJudgesTest
-# symptom: seconds=11.871006229
-# seed: 1733000414
-# features: {"application":"hosted","architecture":"aurora-global","driver":"proxy","fault":"region-outage","forwarding":"session","length":"repeating","loop":"closed","mix":"writes","pool":"hikaricp","reads":"reader","retry":"default","routing":"dns","timeout":"deadline","users":"home","workloads":"one"}
-# draws: ["5"]
+# The run as written has 11.9 s, and the run without the take-out has 11.6 s.
 dsqlsim: 1
 duration: 120s
 warmup: 1s
@@ -23,7 +17,6 @@ settings: {operator.decision-time: 3m, aurora-global.forwarding-share: 10%, appl
 tables: {orders: {key: [1..2000]}, audit: {}}
 workload:
   - {name: app, region: us-east-1, clients: {count: 3, think: 300ms}, transactions: {let: {id: 'random(1, 2000)'}, steps: [{update: orders(id)}, {insert: audit}, {work: 200ms}]}, keys: {table: orders, space: 2000}, client: hikaricp, deadline: 12s, routing: {by: dns, policy: weighted, weights: {us-east-1: 70, us-east-2: 30}, reads: reader}, application: {standby: none}, autocommit: true}
-# fault:
 operations: [{at: 35s, take-out: us-east-1}]
 faults:
   - {id: first, at: 20000ms, for: 6s, every: 30s, count: 2, region-outage: us-east-1}
