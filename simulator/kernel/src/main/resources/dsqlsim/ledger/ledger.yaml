@@ -1829,10 +1829,10 @@ application.health-check:
   inferred: "the defaults of an Application Load Balancer: two failed checks, 30 s apart, with a timeout of 5 s"
 
 application.lost-node-time:
-  note: Time for which users stay with the load balancer's node in a lost zone, until their DNS answer expires or they try another address. With 0s it is not simulated, and an RTO limit below the plausible maximum can be UNKNOWN.
+  note: Time for which users stay with the load balancer's node in a lost zone, until DNS has dropped it and their answer has expired, or they try another address. With 0s it is not simulated, and an RTO limit below the plausible maximum can be UNKNOWN.
   duration: 0s
-  plausible: 0s to 60s
-  documented: "Elastic Load Balancing user guide: the DNS entry of a load balancer's nodes has a TTL of 60 s"
+  plausible: 0s to 90s
+  inferred: "the TTL of 60 s in the Elastic Load Balancing user guide, after an assumed 30 s in which DNS detects the loss"
 
 application.accelerator-delay:
   note: Time that Global Accelerator adds to the health check of a load balancer. No AWS setting changes it, and route53.interval does not apply.

@@ -17,8 +17,8 @@ public enum UnstatedTime {
             "users can keep the address of the load balancer's lost node",
             "measure how long they keep it");
 
-    /** Health checks that take longer than the longest time this often already decide a verdict. */
-    private static final double SLOW_CHECKS_SHARE = 0.05;
+    /** A limit that health checks miss this often fails without the omitted outage. */
+    private static final double SLOW_CHECKS_SHARE = 0.15;
 
     private final String setting;
     private final String reason;
@@ -66,8 +66,13 @@ public enum UnstatedTime {
                 RdsDeployment.of(scenario.topology().design().name(), settings::text) == RdsDeployment.MULTI_AZ;
             case LOST_NODE ->
                 scenario.workloads().stream().anyMatch(WorkloadSpec::usesBalancerNodes)
-                        && settings.distribution("application.health-check").quantile(1 - SLOW_CHECKS_SHARE) / 1e9
-                                < longestSeconds();
+                        && slowCheckSeconds(scenario) < longestSeconds();
         };
+    }
+
+    /** Returns the RTO limit below which the load balancer's health checks alone fail a lost zone. */
+    public static double slowCheckSeconds(Scenario scenario) {
+        Settings settings = scenario.settings().remembering();
+        return settings.distribution("application.health-check").quantile(1 - SLOW_CHECKS_SHARE) / 1e9;
     }
 }

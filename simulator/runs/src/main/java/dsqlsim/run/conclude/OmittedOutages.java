@@ -172,7 +172,12 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
         List<WorkloadSpec> caching = run.stated().workloads().stream()
                 .filter(WorkloadSpec::usesBalancerNodes)
                 .toList();
-        return ofOutage(UnstatedTime.LOST_NODE, fault, end(fault), caching, 1.0 / 3);
+        // A doubt would keep further seeds from showing that the health checks alone miss the objective.
+        boolean fails = fault.objective() != null
+                && fault.objective().rto() != null
+                && fault.objective().rto()
+                        < Math.min(UnstatedTime.slowCheckSeconds(run.stated()), end(fault) - fault.rtoStart());
+        return fails ? List.of() : ofOutage(UnstatedTime.LOST_NODE, fault, end(fault), caching, 1.0 / 3);
     }
 
     /** Returns the doubts about an outage of an unstated length, in which a share of some workloads' requests fails. */

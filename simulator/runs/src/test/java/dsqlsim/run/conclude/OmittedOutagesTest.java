@@ -61,7 +61,9 @@ class OmittedOutagesTest {
             zone-outage: us-east-1c                      | 30s | application.health-check=50ms                                     | UNKNOWN
             zone-outage: us-east-2c                      | 30s | workload.app.application={standby: us-east-2}                     | MET
             zone-outage: us-east-1c                      | 5s  | seed=1                                                            | MISSED
-            zone-outage: us-east-1c                      | 60s | seed=1                                                            | MET
+            zone-outage: us-east-1c                      | 60s | seed=1                                                            | UNKNOWN
+            zone-outage: us-east-1c                      | 89s | seed=1                                                            | UNKNOWN
+            zone-outage: us-east-1c                      | 90s | seed=1                                                            | MET
             zone-outage: us-east-1c                      | 30s | routing.dns-ttl=20s                                               | UNKNOWN
             zone-outage: us-east-1c                      | 30s | application.lost-node-time=0s                                     | UNKNOWN
             zone-outage: us-east-1c                      | 30s | application.lost-node-time=assumed 20s                            | UNKNOWN
@@ -83,6 +85,21 @@ class OmittedOutagesTest {
                 faults: [{at: 10s, %s}]
                 objectives: {rto: %s}
                 """.formatted(fault, rto), override)).isEqualTo(expected);
+    }
+
+    /** One in six default checks takes over 60 s, so further seeds fail that limit. This seed meets it. */
+    @ParameterizedTest
+    @CsvSource({"60s, MET", "70s, UNKNOWN", "90s, MET"})
+    void aLostNodeIsInDoubtOnlyAboveTheLimitsThatSlowChecksMiss(String rto, Verdict expected) throws InvalidScenario {
+        assertThat(verdict("""
+                dsqlsim: 1
+                duration: 100s
+                repeat: 20
+                topology: {architecture: aurora-multi-az}
+                workload: [{name: app, arrivals: 5/s, timeout: 2s, transactions: {writes: 1}, application: {standby: none}}]
+                faults: [{at: 10s, zone-outage: us-east-1c}]
+                objectives: {rto: %s}
+                """.formatted(rto), "seed=1")).isEqualTo(expected);
     }
 
     /** Each second, about five clients give up their wait. The free slots last for about 10 s. */
