@@ -42,6 +42,13 @@ class DecidingFactsTest {
             faults: [{at: 10s, zone-outage: us-east-1c}]
             objectives: {rto: 30s}
             """;
+    private static final String STORM = """
+            duration: 45s
+            topology: {architecture: dsql-single-region}
+            workload: [{name: app, arrivals: 10/s, transactions: {reads: 1}, retry: none, connections: {max-age: 0s, pool: 400}}]
+            faults: [{at: 10s, for: 2s, load: {factor: x100}}]
+            objectives: {rto: 10s}
+            """;
     private static final String DSQL = """
             duration: 20s
             topology: {architecture: dsql-single-region, shards: 1}
@@ -83,6 +90,7 @@ class DecidingFactsTest {
     static final List<Asked> ASKED = List.of(
             new Asked(OMITTED_BEHAVIOUR, "aurora.failover-detect", "10s", "25s", LOST_STANDBY),
             new Asked(OMITTED_BEHAVIOUR, "application.lost-node-time", "20s", "45s", LOST_NODE),
+            new Asked(OMITTED_BEHAVIOUR, "router.connect-recovery", "3s", "20s", STORM),
             new Asked(
                     OMITTED_BEHAVIOUR,
                     "storage.snapshot-age",

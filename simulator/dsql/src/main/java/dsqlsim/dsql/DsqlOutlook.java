@@ -45,6 +45,9 @@ final class DsqlOutlook {
                 anyDetectorIsAlert() ? sum(detection(config), sum(eviction, election)) : 0,
                 keepsSuspectedPeer() ? sum(detection(config), ServiceMeter.PERIOD_NANOS) : 0,
                 readmissionPending() ? sum(config.stableTime, eviction) : 0);
+        for (int region = 0; region < layout.fullRegions; region++) {
+            deadline = Math.min(deadline, layout.routers[region].recoversAtNanos());
+        }
         return new Outlook(false, readmissionPending() || anyNodeLags(), replacesStorage() ? world.now() : deadline);
     }
 

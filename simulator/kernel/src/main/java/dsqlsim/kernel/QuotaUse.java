@@ -2,6 +2,7 @@ package dsqlsim.kernel;
 
 /** The highest shares of its connection quotas that a run has used, and its longest server queue. A share of 1 or more means that the quota was exhausted. */
 public final class QuotaUse {
+    private final ConnectionStorms storms = new ConnectionStorms();
     private double number;
     private double burst;
     private double burstWithStartUp;
@@ -50,6 +51,10 @@ public final class QuotaUse {
     /** Returns the most queued work that an attempt found after the start-up. */
     public long backlogNanos() {
         return backlogNanos;
+    }
+
+    public ConnectionStorms storms() {
+        return storms;
     }
 
     public double number() {

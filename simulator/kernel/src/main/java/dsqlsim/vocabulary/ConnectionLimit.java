@@ -8,6 +8,9 @@ public enum ConnectionLimit {
     RATE("connection-rate", "connection rate limit", "53400"),
     NUMBER("connection-limit", EventSubjects.CONNECTION_LIMIT, "53300");
 
+    /** The setting with the time for which the rate limit still refuses connections after a storm. */
+    public static final String RECOVERY = "router.connect-recovery";
+
     /** Its name among the errors of a workload. */
     public final String cause;
     /** Its name as the saturated resource of an outage. */

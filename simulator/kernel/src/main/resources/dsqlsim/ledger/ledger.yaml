@@ -245,6 +245,12 @@ router.connect-burst:
   plausible: 100 to 10000
   documented: <quotas>
 
+router.connect-recovery:
+  note: Time for which an endpoint refuses every new connection after a storm that used up the burst allowance. With 0s the allowance refills as documented, and a limit that needs new connections can be UNKNOWN.
+  duration: 0s
+  plausible: 0s to 9m
+  measured: "about 30 s in github.com/tokeira/tokeira (December 2026); a load test of Lambda (October 2026) saw refusals after 138 s, and none after 9 minutes"
+
 router.max-connections:
   note: Maximum number of open connections.
   number: 10000

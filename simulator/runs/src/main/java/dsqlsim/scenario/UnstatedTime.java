@@ -1,8 +1,10 @@
 package dsqlsim.scenario;
 
+import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
+import dsqlsim.vocabulary.ConnectionLimit;
 import dsqlsim.vocabulary.RdsDeployment;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.Map;
@@ -15,7 +17,12 @@ public enum UnstatedTime {
     LOST_NODE(
             "application.lost-node-time",
             "users can keep the address of the load balancer's lost node",
-            "measure how long they keep it");
+            "measure how long they keep it"),
+
+    STORM_RECOVERY(
+            ConnectionLimit.RECOVERY,
+            "real DSQL can refuse new connections for minutes after a storm",
+            "measure how long your cluster refuses them");
 
     /** A limit that health checks miss this often fails without the omitted outage. */
     private static final double SLOW_CHECKS_SHARE = 0.15;
@@ -67,6 +74,7 @@ public enum UnstatedTime {
             case LOST_NODE ->
                 scenario.workloads().stream().anyMatch(WorkloadSpec::usesBalancerNodes)
                         && slowCheckSeconds(scenario) < longestSeconds();
+            case STORM_RECOVERY -> scenario.topology().design().family() == Family.DSQL;
         };
     }
 

@@ -7,6 +7,7 @@ import dsqlsim.kernel.TimerSetting;
 import dsqlsim.ledger.PlantedBug;
 import dsqlsim.ledger.Settings;
 import dsqlsim.random.Distribution;
+import dsqlsim.vocabulary.ConnectionLimit;
 import dsqlsim.world.Clock;
 
 /** The constants of a run, read once from the assumption ledger. Durations are in nanoseconds. */
@@ -33,6 +34,7 @@ public final class Config {
     public final Distribution connectTime;
     public final double connectRate;
     public final double connectBurst;
+    public final long connectRecoveryNanos;
     public final double maxConnections;
     public final long connectionMaxAge;
 
@@ -147,6 +149,8 @@ public final class Config {
         connectTime = settings.distribution("router.connect-time");
         connectRate = settings.number("router.connect-rate");
         connectBurst = settings.number("router.connect-burst");
+        connectRecoveryNanos =
+                settings.overridden(ConnectionLimit.RECOVERY) ? settings.nanos(ConnectionLimit.RECOVERY) : 0;
         maxConnections = settings.number("router.max-connections");
         connectionMaxAge = settings.nanos("router.connection-max-age");
         bindPerTransaction = settings.text("query-processor.binding").equals("transaction");

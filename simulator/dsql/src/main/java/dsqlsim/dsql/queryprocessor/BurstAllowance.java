@@ -16,9 +16,14 @@ final class BurstAllowance {
     /** A count that is this many standard deviations from the quota does not differ by chance. */
     private static final double CHANCE_DEVIATIONS = 2.5;
 
+    /** A storm has ended if the quota has had the time to admit this many connections since its last refusal. */
+    private static final int CALM_CONNECTIONS = 10;
+
     private final TokenBucket tokens;
     private final double burst;
     private final double perSecond;
+    /** The time after a storm in which every connection is refused. */
+    private final long recoveryNanos;
 
     /** The requests in each second since {@link #fullAtNanos}. */
     private final List<Integer> requests = new ArrayList<>();
@@ -32,14 +37,23 @@ final class BurstAllowance {
     /** A refusal before this time continues that series. */
     private long emptyUntilNanos;
 
-    BurstAllowance(double burst, double perSecond) {
+    /** The last time at which a request found the allowance empty. */
+    private long exceededAtNanos = Long.MIN_VALUE / 2;
+
+    BurstAllowance(double burst, double perSecond, long recoveryNanos) {
         this.tokens = new TokenBucket(burst, perSecond);
         this.burst = burst;
         this.perSecond = perSecond;
+        this.recoveryNanos = recoveryNanos;
     }
 
     /** Returns true if the quota admits one more connection. {@code known} is true if a known rate includes it. */
     boolean take(long now, boolean known) {
+        // These refusals do not restart the recovery, or else the clients' retries would make it endless.
+        long calmNanos = now - exceededAtNanos;
+        if (calmNanos < recoveryNanos && calmNanos > CALM_CONNECTIONS / perSecond * SECOND_NANOS) {
+            return false;
+        }
         if (tokens.available(now) >= burst) {
             requests.clear();
             otherRequests.clear();
@@ -57,11 +71,16 @@ final class BurstAllowance {
         if (tokens.take(now)) {
             return true;
         }
+        exceededAtNanos = now;
         if (now >= emptyUntilNanos) {
             emptyFromNanos = now;
         }
         emptyUntilNanos = now + LASTING_SECONDS * SECOND_NANOS;
         return false;
+    }
+
+    long recoversAtNanos(long now) {
+        return now - exceededAtNanos < recoveryNanos ? exceededAtNanos + recoveryNanos : Long.MAX_VALUE;
     }
 
     double available(long now) {

@@ -22,7 +22,7 @@ public final class SessionRouter extends DsqlNode {
 
     public SessionRouter(World world, Layout layout, String name, int region) {
         super(world, layout, "router", name, region, -1, -1);
-        connects = new BurstAllowance(config.connectBurst, config.connectRate);
+        connects = new BurstAllowance(config.connectBurst, config.connectRate, config.connectRecoveryNanos);
     }
 
     public void refuse(long until) {
@@ -36,6 +36,11 @@ public final class SessionRouter extends DsqlNode {
         return connects.runsOutAtNanos(world.now(), up() ? offered : Double.NaN);
     }
 
+    /** Returns the end of the recovery from a storm; {@code Long.MAX_VALUE} if none is under way. */
+    public long recoversAtNanos() {
+        return connects.recoversAtNanos(world.now());
+    }
+
     private void onConnect(Connection connection, ClientSite site) {
         boolean known = connection.offeredRate != null;
         if (known) {
@@ -47,7 +52,7 @@ public final class SessionRouter extends DsqlNode {
             world.quotas().noteConnections(layout.known.connections(region) + 1.0, config.maxConnections);
             world.quotas().noteBurst(world.now(), connects.available(world.now()), config.connectBurst);
         }
-        if (full || (serves && !connection.established && !connects.take(world.now(), known))) {
+        if (full || (serves && !connection.established && !admits(known))) {
             connection.exceededRate = !full;
             send(site, Connected.full(connection, Kinds.CONNECTED), world.now());
             return;
@@ -59,6 +64,12 @@ public final class SessionRouter extends DsqlNode {
                 ? 0
                 : config.connectTime.sample(draw(6, connection.id)) + site.handshake(connection, this);
         send(site, new Connected(connection, session, Kinds.CONNECTED), world.now() + delay);
+    }
+
+    private boolean admits(boolean known) {
+        boolean admitted = connects.take(world.now(), known);
+        world.quotas().storms().note(region, world.now(), !admitted);
+        return admitted;
     }
 
     /** Moves the clients of drained hosts, if another host can take them. */

@@ -24,7 +24,7 @@ class BurstAllowanceTest {
     }
 
     private static boolean runsOut(int seed, int perSecond, int storm) {
-        BurstAllowance allowance = new BurstAllowance(1000, 100);
+        BurstAllowance allowance = new BurstAllowance(1000, 100, 0);
         IntStream.range(0, storm).forEach(each -> allowance.take(0, false));
         SplittableRandom random = new SplittableRandom(seed);
         for (long now = 0; now < END_NANOS; now += (long) (1e9 * random.nextExponential() / perSecond)) {

@@ -24,6 +24,9 @@ import java.util.List;
 record ConnectionWarnings(FinishedRun run) {
     private static final String MAX_AGE = "router.connection-max-age";
 
+    private static final String LATE_LIMIT =
+            " Real clusters have accepted more than the documented burst at first, so a miss from a brief storm may not occur.";
+
     /** Aurora pauses an instance after this long without a connection, at the earliest. */
     private static final double PAUSE_SECONDS = 300;
 
@@ -42,7 +45,8 @@ record ConnectionWarnings(FinishedRun run) {
                 warnings.add(new Warning(
                         WarningKind.SERVICE_LIMIT,
                         "The " + limit.subject + " refused " + Figures.counted(refused, "connection")
-                                + " with SQLSTATE " + limit.sqlState + " (" + stated(limit.setting(dsql)) + ")."));
+                                + " with SQLSTATE " + limit.sqlState + " (" + stated(limit.setting(dsql)) + ")."
+                                + (limit == ConnectionLimit.RATE && !run.isDriven() ? LATE_LIMIT : "")));
             }
         }
         if (dsql) {

@@ -31,7 +31,7 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
     private static final String SNAPSHOT_AGE = "storage.snapshot-age";
 
     /** A limit that equals the omitted outage is met, however the two figures are rounded. */
-    private static final double ROUNDING_SECONDS = 1e-6;
+    static final double ROUNDING_SECONDS = 1e-6;
 
     /** The stored time of a repair is rounded, so a timer that the repair starts can differ from it by this much. */
     private static final double SAME_TIME_SECONDS = 1e-3;

@@ -31,6 +31,7 @@ record RunDoubts(FinishedRun run, ResultBuilder builder, Measures measures, RunR
             doubts.addAll(new ConnectionWarnings(run).doubts());
             doubts.addAll(run.system().doubts());
             doubts.addAll(new OmittedOutages(run, builder.events()).doubts(faults));
+            doubts.addAll(new LateRefusals(run, faults, () -> builder.withPeriods(workloads)).doubts());
             doubts.addAll(LatencyMargins.doubts(run, measures));
             doubts.addAll(new FaultDoubts(run, builder, objectives, alone).all(faults));
             doubts.addAll(new UnfinishedOperations(run, faults, alone).doubts());

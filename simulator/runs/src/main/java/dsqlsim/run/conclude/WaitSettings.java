@@ -116,8 +116,12 @@ record WaitSettings(
 
     /** Returns the parameter of the connection limit that a phase saturated; null for another resource. */
     private String connectionLimit(RecoveryPhase phase) {
+        Settings settings = scenario.settings().remembering();
+        boolean recovers = 2 * (settings.nanos(ConnectionLimit.RECOVERY) / 1e9) > phase.secondsIn(Outages.parts(time));
         return ConnectionLimit.ofSubject(Outages.subject(time, phase))
-                .map(each -> each.setting(scenario.settings().asked("router.max-connections")))
+                .map(each -> each == ConnectionLimit.RATE && recovers
+                        ? ConnectionLimit.RECOVERY
+                        : each.setting(scenario.settings().asked("router.max-connections")))
                 .orElse(null);
     }
 

@@ -24,13 +24,18 @@ public final class ScenarioTimers {
     private static final int EXTRA_PROBES = 4;
 
     /** Later connections replace others, and do not fill a pool for the first time. */
-    private static final long START_UP_NANOS = 60_000_000_000L;
+    public static final long START_UP_NANOS = 60_000_000_000L;
 
     private ScenarioTimers() {}
 
     /** Returns the end of the start-up, in which the pools fill and nothing is judged. An expectation can judge any period. */
     public static long startUpNanos(Scenario scenario) {
-        long end = scenario.expectations().equals(scenario.duplicateBans()) ? START_UP_NANOS : 0;
+        return scenario.expectations().equals(scenario.duplicateBans()) ? untilFirstChangeNanos(scenario) : 0;
+    }
+
+    /** Returns the part of {@link #START_UP_NANOS} before the first fault or operation. */
+    public static long untilFirstChangeNanos(Scenario scenario) {
+        long end = START_UP_NANOS;
         for (Fault each : scenario.faults()) {
             end = Math.min(end, each.atNanos());
         }
