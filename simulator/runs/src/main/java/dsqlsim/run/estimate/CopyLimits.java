@@ -15,6 +15,7 @@ import dsqlsim.run.conclude.RefusedConnections;
 import dsqlsim.run.conclude.Trial;
 import dsqlsim.run.scale.SmallerLoad;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.vocabulary.ConnectionLimit;
 import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.ConnectionsSpec;
@@ -185,6 +186,10 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
     private Scenario withQuotas(double number, double burst) {
         Settings settings = SmallerLoad.limited(copy.settings(), RATE, old -> SmallerLoad.rate(burst * old));
         settings = SmallerLoad.limited(settings, BURST, old -> Long.toString(Math.round(burst * old)));
+        if (burst < 1 && !settings.stated(ConnectionLimit.RECOVERY)) {
+            // Only the real allowance can raise the doubt about a storm. So short a recovery refuses nothing.
+            settings = settings.with(ConnectionLimit.RECOVERY, "1ms");
+        }
         for (String id : NUMBERS) {
             settings = SmallerLoad.limited(settings, id, old -> Long.toString(Math.round(number * old)));
         }
