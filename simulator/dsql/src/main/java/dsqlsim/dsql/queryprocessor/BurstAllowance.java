@@ -16,6 +16,8 @@ final class BurstAllowance {
     /** A count that is this many standard deviations from the quota does not differ by chance. */
     private static final double CHANCE_DEVIATIONS = 2.5;
 
+    private static final long LONG_AGO_NANOS = Long.MIN_VALUE / 2;
+
     /** A storm has ended if the quota has had the time to admit this many connections since its last refusal. */
     private static final int CALM_CONNECTIONS = 10;
 
@@ -38,7 +40,7 @@ final class BurstAllowance {
     private long emptyUntilNanos;
 
     /** The last time at which a request found the allowance empty. */
-    private long exceededAtNanos = Long.MIN_VALUE / 2;
+    private long exceededAtNanos = LONG_AGO_NANOS;
 
     BurstAllowance(double burst, double perSecond, long recoveryNanos) {
         this.tokens = new TokenBucket(burst, perSecond);
@@ -77,6 +79,11 @@ final class BurstAllowance {
         }
         emptyUntilNanos = now + LASTING_SECONDS * SECOND_NANOS;
         return false;
+    }
+
+    /** Keeps the refusals so far from starting a recovery. */
+    void forgetStorm() {
+        exceededAtNanos = LONG_AGO_NANOS;
     }
 
     long recoversAtNanos(long now) {

@@ -68,7 +68,11 @@ public final class SessionRouter extends DsqlNode {
 
     private boolean admits(boolean known) {
         boolean admitted = connects.take(world.now(), known);
-        world.quotas().storms().note(region, world.now(), !admitted);
+        if (world.quotas().storms().isFilling(world.now())) {
+            connects.forgetStorm();
+        } else {
+            world.quotas().storms().note(region, world.now(), !admitted);
+        }
         return admitted;
     }
 

@@ -6,14 +6,11 @@ import dsqlsim.kernel.ConnectionStorms;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.WorkloadInterval;
 import dsqlsim.report.WorkloadResult;
-import dsqlsim.run.drive.ScenarioTimers;
 import dsqlsim.run.play.FinishedRun;
-import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.vocabulary.Doubt;
 import dsqlsim.vocabulary.LimitKind;
 import dsqlsim.vocabulary.WarningKind;
-import dsqlsim.workload.ArrivalsSpec;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -24,13 +21,12 @@ import java.util.function.Supplier;
 record LateRefusals(FinishedRun run, List<FaultResult> faults, Supplier<List<WorkloadResult>> withIntervals) {
     List<Doubt> doubts() {
         ConnectionStorms storms = run.system().quotas().storms();
-        int start = startUpSeconds(run.scenario());
-        BitSet refusals = storms.refusals(start);
+        BitSet refusals = storms.refusals();
         if (refusals.isEmpty() || !STORM_RECOVERY.isMissingFrom(run.stated())) {
             return List.of();
         }
         int longest = (int) STORM_RECOVERY.longestSeconds();
-        BitSet requests = storms.requestsAfterRefusals(start, longest);
+        BitSet requests = storms.requestsAfterRefusals(longest);
         Doubt doubt = Doubt.of(
                 WarningKind.OMITTED_BEHAVIOUR,
                 "the burst allowance was used up, and " + STORM_RECOVERY.reason() + ", which this run omits",
@@ -63,14 +59,6 @@ record LateRefusals(FinishedRun run, List<FaultResult> faults, Supplier<List<Wor
             }
         }
         return doubts;
-    }
-
-    /** Returns the time in which only the first filling of the pools can use up the allowance. A system in service has those connections. */
-    private static int startUpSeconds(Scenario scenario) {
-        boolean steady = scenario.workloads().stream()
-                .allMatch(each -> each.connections().maxAgeNanos() >= ScenarioTimers.START_UP_NANOS
-                        && !(each.arrivals() instanceof ArrivalsSpec.Schedule));
-        return steady ? (int) (ScenarioTimers.untilFirstChangeNanos(scenario) / 1_000_000_000L) : 0;
     }
 
     /** A fault answers for new connections while it lasts, and until the next fault begins. */

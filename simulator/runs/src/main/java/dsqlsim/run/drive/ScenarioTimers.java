@@ -7,6 +7,7 @@ import dsqlsim.fault.RandomFaults;
 import dsqlsim.ledger.Settings;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.service.MonitorSpec;
+import dsqlsim.workload.ArrivalsSpec;
 import dsqlsim.workload.WorkloadSpec;
 
 /** The upper bounds of a scenario's slow timers. Commands plan their runs with them, and a run derives its deadlines from them. */
@@ -24,7 +25,7 @@ public final class ScenarioTimers {
     private static final int EXTRA_PROBES = 4;
 
     /** Later connections replace others, and do not fill a pool for the first time. */
-    public static final long START_UP_NANOS = 60_000_000_000L;
+    private static final long START_UP_NANOS = 60_000_000_000L;
 
     private ScenarioTimers() {}
 
@@ -33,8 +34,16 @@ public final class ScenarioTimers {
         return scenario.expectations().equals(scenario.duplicateBans()) ? untilFirstChangeNanos(scenario) : 0;
     }
 
+    /** Returns the time before which every new connection fills a pool for the first time. */
+    public static long fillingNanos(Scenario scenario) {
+        boolean steady = scenario.workloads().stream()
+                .allMatch(each -> each.connections().maxAgeNanos() >= START_UP_NANOS
+                        && !(each.arrivals() instanceof ArrivalsSpec.Schedule));
+        return steady ? untilFirstChangeNanos(scenario) : 0;
+    }
+
     /** Returns the part of {@link #START_UP_NANOS} before the first fault or operation. */
-    public static long untilFirstChangeNanos(Scenario scenario) {
+    private static long untilFirstChangeNanos(Scenario scenario) {
         long end = START_UP_NANOS;
         for (Fault each : scenario.faults()) {
             end = Math.min(end, each.atNanos());

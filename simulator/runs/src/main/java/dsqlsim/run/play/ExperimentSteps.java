@@ -242,6 +242,7 @@ final class ExperimentSteps {
         world.onHostReplaced(places::note);
         timeline.schedule(world.simulation(), world.observer(), () -> faultsChanged(faults, system, clients, recorder));
         world.quotas().endStartUpAt(ScenarioTimers.startUpNanos(scenario));
+        world.quotas().storms().endFillingAt(ScenarioTimers.fillingNanos(scenario));
         return faults;
     }
 

@@ -76,6 +76,15 @@ class LateRefusalsTest {
         assertThat(result.faults().getLast().objective().rtoVerdict()).isEqualTo(expected);
     }
 
+    @Test
+    void theFirstFillingOfAPoolStartsNoRecovery() throws InvalidScenario {
+        RunResult result = run(
+                TERMINALS,
+                "router.connect-recovery=30s",
+                "faults=[{at: 10s, for: 100ms, connection-failure: {share: 20%, mode: drop}}]");
+        assertThat(result.faults().getFirst().downtime().seconds()).isLessThan(2);
+    }
+
     /** The retries exceed the rate limit for as long as connections are refused. */
     @Test
     void aStatedRecoveryLastsThatLongDespiteRetries() throws InvalidScenario {
