@@ -32,6 +32,7 @@ public record Deadline(
         RESTORE("the restore takes its next step"),
         APPLICATION("the application takes its next recovery step"),
         TRAFFIC_SWITCH("the last users of workload %s follow the traffic switch"),
+        READ_ONLY_RETURN("health checks return workload %s to a read-only region"),
         DNS("health checks and DNS can move workload %s"),
         ROUTING("clients can still change their route"),
         DEAD_CONNECTION("workload %s gives up its dead connections"),

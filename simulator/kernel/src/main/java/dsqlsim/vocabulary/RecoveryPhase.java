@@ -146,6 +146,7 @@ public enum RecoveryPhase {
     RESTORE_POINT("restore-point", "waiting for a restorable point"),
     CONNECTION_STORM("connection-storm", "connection storm"),
     ORPHANED_LOCK("orphaned-lock", "waiting for a dead client's lock"),
+    READ_ONLY_RETURN("read-only-return", "return to a read-only region"),
     UNEXPLAINED("unexplained", "unexplained");
 
     /** The waits of clients and users that begin with the fault, and run beside the steps of the database. */

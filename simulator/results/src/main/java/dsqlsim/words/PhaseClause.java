@@ -24,6 +24,9 @@ public final class PhaseClause {
             case DEAD_CONNECTION -> "clients wait on dead connections";
             case BROKEN_CONNECTION -> "the pool keeps broken connections";
             case READ_ONLY_CONNECTION -> "the pool keeps connections to a read-only instance";
+            case READ_ONLY_RETURN ->
+                "users have returned to a region that passes its health checks but only reads,"
+                        + " which 'take-out' or the global endpoint prevents";
             case RETRY, REROUTE -> "client timeouts and backoff delay the recovery";
             case CONTENTION -> "transactions conflict" + (subject == null ? "" : " on " + subject);
             case SATURATION ->

@@ -129,6 +129,16 @@ public final class ApplicationTier {
         switches.forEach(each -> each.takeOut(region, out));
     }
 
+    /** Returns true if an operator has taken the home region of the workload with an index out of service. It must have a standby. */
+    public boolean isHomeTakenOut(int workload) {
+        return workloads.get(workload).traffic.isHomeTakenOut();
+    }
+
+    /** Returns true if an instance serves in the home region of the hosted workload with an index. */
+    public boolean servesAtHome(int workload) {
+        return workloads.get(workload).fleets().getFirst().isServing();
+    }
+
     /** Begins a fault of DNS in some regions, and returns the action that ends it. */
     public Runnable dnsFault(boolean staleAnswers, boolean[] regions) {
         List<Runnable> ends = new ArrayList<>();

@@ -141,6 +141,10 @@ final class TrafficSwitch {
         return !changes.isEmpty();
     }
 
+    boolean isHomeTakenOut() {
+        return takenOut[HOME];
+    }
+
     /** An operator takes a region out of service, or puts it back. */
     void takeOut(String region, boolean out) {
         if (region.equals(spec.region()) || region.equals(application.standby())) {

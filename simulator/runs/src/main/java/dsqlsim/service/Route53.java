@@ -195,6 +195,10 @@ public final class Route53 {
         note(out ? EventTypes.ENDPOINT_TAKEN_OUT : EventTypes.ENDPOINT_PUT_BACK, endpoint);
     }
 
+    public boolean isTakenOut(int endpoint) {
+        return takenOut[endpoint];
+    }
+
     // ---- faults
 
     /** Answers about some endpoints stay as they are, until what is returned is run. */

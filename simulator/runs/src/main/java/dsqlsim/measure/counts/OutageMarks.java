@@ -2,10 +2,12 @@ package dsqlsim.measure.counts;
 
 import dsqlsim.measure.counts.NotedEvents.Mark;
 import dsqlsim.measure.plan.MeasurePlan;
+import dsqlsim.measure.plan.ScenarioTraits.ClientTraits;
 import dsqlsim.vocabulary.EventTypes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
@@ -30,6 +32,10 @@ public final class OutageMarks {
             EventTypes.RESTORE_ORDERED,
             EventTypes.CLUSTER_RESTORED,
             EventTypes.CLIENTS_REPOINTED);
+
+    private static final List<String> HEALTH_CHANGES =
+            List.of(EventTypes.APPLICATION_HEALTHY, EventTypes.APPLICATION_UNHEALTHY);
+    private static final List<String> TAKEOVERS = List.of(EventTypes.FAILOVER_DONE, EventTypes.SWITCHOVER_DONE);
 
     private final MeasurePlan plan;
     private final IntUnaryOperator regionOfNode;
@@ -426,6 +432,48 @@ public final class OutageMarks {
                         applicationStep(EventTypes.TRAFFIC_SWITCHED),
                         applicationStep(
                                 EventTypes.ZONE_REMOVED, mark -> mark.detail().startsWith(usedZones)));
+    }
+
+    /**
+     * Returns the time at which the region's users were sent back to a home that had lost its primary. That can precede the outage, unless a
+     * fault began or ended between the two.
+     */
+    public long returnedToSecondary(List<ClientTraits> clients) {
+        long returned = IntStream.range(0, clients.size())
+                .filter(each -> clients.get(each).needsPrimaryAtHome()
+                        && plan.workloads().get(each).region() == region)
+                .mapToLong(each -> returnedToSecondary(each, clients.get(each).home()))
+                .reduce(NONE, Math::max);
+        return returned != NONE && unchangedAround(outage.from()).from() <= returned ? returned : NONE;
+    }
+
+    private long returnedToSecondary(int workload, int home) {
+        String name = plan.workloads().get(workload).name();
+        String own = plan.regions().get(region);
+        String endpoint = plan.workloads().get(workload).byName() ? plan.regions().get(home) : "";
+        return lastBefore(outage.to(), mark -> switch (mark.type()) {
+                    case EventTypes.TRAFFIC_SWITCH_STARTED -> name.equals(mark.subject()) && mark.detail().endsWith(own);
+                    case EventTypes.ENDPOINT_HEALTHY, EventTypes.ENDPOINT_PUT_BACK -> endpoint.equals(mark.subject());
+                    default -> false;
+                })
+                // DNS also names the home region if no region is healthy.
+                .filter(back -> lastBefore(
+                                back.at(),
+                                mark -> HEALTH_CHANGES.contains(mark.type())
+                                        && name.equals(mark.subject())
+                                        && mark.detail().contains(own))
+                        .filter(mark -> mark.type().equals(EventTypes.APPLICATION_UNHEALTHY))
+                        .isEmpty())
+                .filter(back -> lastBefore(
+                                Math.max(back.at(), outage.from()), mark -> TAKEOVERS.contains(mark.type()))
+                        .filter(mark -> mark.at() <= back.at() && regionOfNode.applyAsInt(mark.node()) != home)
+                        .isPresent())
+                .map(Mark::at)
+                .orElse(NONE);
+    }
+
+    private Optional<Mark> lastBefore(long time, Predicate<Mark> which) {
+        return events.all().last(Long.MIN_VALUE, time, which);
     }
 
     /** The last step of a type in the region's application. It can follow the last failed request, with which a partial outage ends. */

@@ -114,7 +114,23 @@ final class RecoveryParts {
         divide(period.to(), ended);
     }
 
+    /** No step of a recovery ends the outage of users who have returned to a read-only region. */
     private void divide(long to, boolean withSteps) {
+        long returned = all.returnedToSecondary(traits.clients());
+        if (returned == NONE || returned >= to) {
+            bySteps(to, withSteps);
+            return;
+        }
+        if (returned > from) {
+            bySteps(returned, withSteps);
+        }
+        end = to;
+        sinceStep.clear();
+        add(RecoveryPhase.READ_ONLY_RETURN, to);
+        explained = true;
+    }
+
+    private void bySteps(long to, boolean withSteps) {
         List<WaitSlice> slices = waits.slices(from, to, SEARCHED_SLICES, SLICE_NANOS);
         end = withSteps ? contendedFrom(slices) : from;
         if (end > from) {

@@ -51,6 +51,8 @@ public record ScenarioTraits(
      * The behaviour of a workload's clients.
      *
      * @param home the index of the region whose endpoint they use in normal operation
+     * @param needsPrimaryAtHome true if their writes fail there while another region has the primary
      */
-    public record ClientTraits(int home, boolean failsOver, boolean retries, boolean keepsReadOnly) {}
+    public record ClientTraits(
+            int home, boolean failsOver, boolean retries, boolean keepsReadOnly, boolean needsPrimaryAtHome) {}
 }

@@ -11,6 +11,7 @@ import dsqlsim.report.OutageSpan;
 import dsqlsim.report.Outages;
 import dsqlsim.report.ParameterWait;
 import dsqlsim.report.RunResult.SystemEvent;
+import dsqlsim.run.drive.ReadOnlyReturns;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.service.MonitorSpec;
 import dsqlsim.text.Durations;
@@ -60,6 +61,7 @@ record WaitSettings(
                         : clientTimer(false).or(() -> clientTimer(true)).orElse(null);
             case RESUME -> timer == null ? clientTimer(true).orElse(null) : timer;
             case READ_ONLY_CONNECTION, BROKEN_CONNECTION -> "connections.max-age";
+            case READ_ONLY_RETURN -> ReadOnlyReturns.SETTING;
             case SATURATION, CATCH_UP ->
                 OutageEvidence.POOL.equals(Outages.subject(time, phase)) ? "connections.pool" : connectionLimit(phase);
             case SCALE -> scenario.settings().asked("aurora.acu-burst") ? "aurora.acu-range" : timer;

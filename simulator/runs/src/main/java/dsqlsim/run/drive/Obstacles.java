@@ -48,7 +48,7 @@ public final class Obstacles {
         return found;
     }
 
-    private Optional<String> now(int region) {
+    Optional<String> now(int region) {
         World world = system.world();
         String name = world.geography().regionName(region);
         List<String> roles = Roles.known(system.architecture()).stream()

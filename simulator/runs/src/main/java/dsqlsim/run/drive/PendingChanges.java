@@ -157,6 +157,7 @@ public final class PendingChanges {
         }
         system.surroundings().application.addDeadlines(all);
         new ServiceThreats(scenario, system, clients, faults, changedAtNanos).addDeadlines(all);
+        new ReadOnlyReturns(scenario, system, faults, changedAtNanos, events).addDeadlines(all);
         if (orphans != null) {
             orphans.addDeadlines(all);
         }

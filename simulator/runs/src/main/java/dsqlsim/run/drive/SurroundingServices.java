@@ -49,7 +49,7 @@ public final class SurroundingServices {
     private Clusters clusters;
     private Respondent[] apis;
     private Respondent[] pages;
-    private Route53 route53;
+    Route53 route53;
     private CacheGate cache;
     public final ApplicationTier application;
 

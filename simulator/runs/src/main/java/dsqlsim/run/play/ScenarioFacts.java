@@ -16,6 +16,7 @@ import dsqlsim.measure.plan.ScenarioTraits.ClientTraits;
 import dsqlsim.report.ScalingResult;
 import dsqlsim.report.ScalingResult.ClusterSize;
 import dsqlsim.run.drive.MeasuredOperations;
+import dsqlsim.run.drive.ReadOnlyReturns;
 import dsqlsim.run.scale.JudgedFaults;
 import dsqlsim.run.scale.LatencyMargin;
 import dsqlsim.scenario.OrderTypes;
@@ -155,7 +156,8 @@ public final class ScenarioFacts {
                         geography.regionIndex(each.routing().home()),
                         !each.routing().failover().isEmpty(),
                         each.retry().attempts() > 1,
-                        each.connections().policy().keepsReadOnly()))
+                        each.connections().policy().keepsReadOnly(),
+                        ReadOnlyReturns.needsPrimaryAtHome(scenario, each)))
                 .toList();
         return new ScenarioTraits(
                 clients,
