@@ -72,7 +72,7 @@ class ReadOnlyReturnTest {
             HOSTED; aurora-global.endpoint=global
             HOSTED; workload.web.transactions={reads: 1}
             HOSTED; operations=[{at: 12s, take-out: us-east-1}]
-            HOSTED; workload.web.application.switch=operator; workload.web.application.decision-time=1s; duration=300s
+            HOSTED; workload.web.application.switch=operator; workload.web.application.decision-time=1s; faults=[{at: 10s, for: 200s, region-outage: us-east-1}]; operations=[{at: 15s, failover: {to: us-west-2}}]
             HOSTED; faults=[{at: 10s, region-outage: us-east-1}]; operations=[{at: 15s, failover: {to: us-west-2}}]
             workload.web.routing={by: dns, failover: [us-west-2]}; operations=[{at: 12s, take-out: us-east-1}]
             workload.web.routing={by: dns, failover: [us-west-2]}; faults=[{at: 10s, region-outage: us-east-1}]; operations=[{at: 15s, failover: {to: us-west-2}}]

@@ -119,7 +119,8 @@ record WaitSettings(
     /** Returns the parameter of the connection limit that a phase saturated; null for another resource. */
     private String connectionLimit(RecoveryPhase phase) {
         Settings settings = scenario.settings().remembering();
-        boolean recovers = 2 * (settings.nanos(ConnectionLimit.RECOVERY) / 1e9) > phase.secondsIn(Outages.parts(time));
+        // A storm can resume after its recovery, and start another one.
+        boolean recovers = 3 * (settings.nanos(ConnectionLimit.RECOVERY) / 1e9) > phase.secondsIn(Outages.parts(time));
         return ConnectionLimit.ofSubject(Outages.subject(time, phase))
                 .map(each -> each == ConnectionLimit.RATE && recovers
                         ? ConnectionLimit.RECOVERY
