@@ -1,5 +1,6 @@
 package dsqlsim.run.conclude;
 
+import dsqlsim.metric.Measures;
 import dsqlsim.report.Caveat;
 import dsqlsim.report.FaultCaveats;
 import dsqlsim.report.FaultResult;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Attaches each doubt of a run to the limits that it could change. {@link VerdictRules} then withholds their passes. */
 final class DoubtedLimits {
     private final List<Doubt> doubts;
-    private final long offered;
+    private final Measures measures;
 
     /** The texts of the doubts that withheld a pass. One text can have several doubts, each about other limits. */
     private final Set<String> withheld = new HashSet<>(); // Looked up, never iterated.
@@ -33,11 +34,10 @@ final class DoubtedLimits {
     /** By the text of a doubt about the model, its range for the first limit that lies inside. */
     private final Map<String, DoubtRange> ranges = new HashMap<>(); // Looked up, never iterated.
 
-    /** {@code offered} is the number of requests of the run, by which failed requests become a share. */
-    DoubtedLimits(List<Doubt> doubts, long offered) {
-        this.doubts = doubts;
-        this.offered = offered;
-    }
+    DoubtedLimits(List<Doubt> doubts, Measures measures) {
+this.doubts = doubts;
+this.measures = measures;
+}
 
     /** Returns a fault with the first doubt about each half of its objective as a further fact. */
     FaultResult addTo(FaultResult fault, RunRole role) {
@@ -91,10 +91,10 @@ final class DoubtedLimits {
                 && (figure == null || doubt.concernsWholeModel() || !limit.holds(worse(doubt, limit, figure)));
     }
 
-    /** Returns the worst figure that a doubt leaves possible. */
+    /** Returns the worst figure that a doubt leaves possible. All requests that it puts at risk can be among those of the limit. */
     private double worse(Doubt doubt, Limit limit, double figure) {
         return limit.name().isHigherBetter()
-                ? Math.max(0, figure - doubt.error() / Math.max(1, offered))
+                ? Math.max(0, figure - doubt.error() / Math.max(1, measures.offered(limit.metric())))
                 : figure + doubt.error();
     }
 

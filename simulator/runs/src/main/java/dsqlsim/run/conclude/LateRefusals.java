@@ -7,9 +7,8 @@ import dsqlsim.report.FaultResult;
 import dsqlsim.report.WorkloadInterval;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.run.play.FinishedRun;
-import dsqlsim.scenario.Scenario.Expectation;
 import dsqlsim.vocabulary.Doubt;
-import dsqlsim.vocabulary.LimitKind;
+import dsqlsim.vocabulary.MetricKind;
 import dsqlsim.vocabulary.WarningKind;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -38,7 +37,7 @@ record LateRefusals(FinishedRun run, List<FaultResult> faults, Supplier<List<Wor
             if (first >= 0 && first < until) {
                 double worst = longest + Math.max(0, refusals.previousSetBit(until - 1) - fault.rtoStart());
                 double further = worst - fault.downtime().seconds() - OmittedOutages.ROUNDING_SECONDS;
-                doubts.add(doubt.aboutFault(fault.id()).about(LimitKind.DOWNTIME).within(Math.max(0, further)));
+                doubts.add(doubt.aboutFault(fault.id()).about(MetricKind.DOWNTIME).within(Math.max(0, further)));
             }
         }
         BitSet atRisk = new BitSet();
@@ -47,16 +46,8 @@ record LateRefusals(FinishedRun run, List<FaultResult> faults, Supplier<List<Wor
         double served = served(atRisk);
         boolean beforeFaults = faults.stream().allMatch(each -> refusals.nextSetBit(0) < (int) each.at());
         for (Doubt each : beforeFaults ? List.of(doubt) : ofFaults) {
-            doubts.add(each.about(LimitKind.AVAILABILITY).within(served));
-            doubts.add(each.about(LimitKind.LATENCY).within(longest));
-        }
-        // The requests at risk can be a small share of the run, and all those of one phase.
-        for (Expectation each : run.scenario().expectations()) {
-            if (each.metric().startsWith("availability")
-                    && !each.comparator().holds(0, each.value())
-                    && ofFaults.stream().anyMatch(one -> (" " + each.phase()).endsWith(" " + one.fault()))) {
-                doubts.add(doubt.aboutExpectation(each.text()));
-            }
+            doubts.add(each.about(MetricKind.AVAILABILITY).within(served));
+            doubts.add(each.about(MetricKind.LATENCY).within(longest));
         }
         return doubts;
     }

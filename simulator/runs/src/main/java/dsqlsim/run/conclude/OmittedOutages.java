@@ -9,6 +9,7 @@ import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.FaultWindow;
+import dsqlsim.report.Limit;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.scenario.OfferedLoad;
@@ -172,12 +173,11 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
         List<WorkloadSpec> caching = run.stated().workloads().stream()
                 .filter(WorkloadSpec::usesBalancerNodes)
                 .toList();
-        // A doubt would keep further seeds from showing that the health checks alone miss the objective.
-        boolean fails = fault.objective() != null
-                && fault.objective().rto() != null
-                && fault.objective().rto()
-                        < Math.min(UnstatedTime.slowCheckSeconds(run.stated()), end(fault) - fault.rtoStart());
-        return fails ? List.of() : ofOutage(UnstatedTime.LOST_NODE, fault, end(fault), caching, 1.0 / 3);
+        // A doubt would keep further seeds from showing that the health checks alone miss its limits.
+        double checked = Math.min(UnstatedTime.slowCheckSeconds(run.stated()), end(fault) - fault.rtoStart());
+        List<Limit> limits = run.scenario().downtimeLimits(fault);
+        boolean fails = !limits.isEmpty() && limits.stream().noneMatch(each -> each.holds(checked));
+return fails ? List.of() : ofOutage(UnstatedTime.LOST_NODE, fault, end(fault), caching, 1.0 / 3);
     }
 
     /** Returns the doubts about an outage of an unstated length, in which a share of some workloads' requests fails. */

@@ -106,10 +106,7 @@ public final class ResultOfRun {
         List<FaultResult> facts = new FaultDeadlines(of, pending).addTo(measured);
         List<WorkloadResult> workloads = builder.workloads(objectives());
         List<Doubt> doubts = new RunDoubts(of, builder, measures, role).all(facts, workloads, objectives());
-        long offered = workloads.stream()
-                .mapToLong(each -> each.transactions().offered())
-                .sum();
-        DoubtedLimits doubted = new DoubtedLimits(doubts, offered);
+        DoubtedLimits doubted = new DoubtedLimits(doubts, measures);
         List<FaultResult> faults = VerdictRules.faults(
                 facts.stream().map(each -> doubted.addTo(each, role)).toList(), role);
         List<LimitEvidence> figures = scenario.expectations().stream()
