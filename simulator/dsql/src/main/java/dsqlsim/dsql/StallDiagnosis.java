@@ -327,6 +327,8 @@ final class StallDiagnosis {
             say("%s (%s) lags by %.1f s", each.name, state(each), behind);
         } else if (each.up() && !each.hasServed()) {
             say("%s is new and does not serve yet", each.name);
+        } else if (each.up() && !each.serving() && each.servesFrom() < now) {
+            say("%s is being replaced and waits for its crossbar", each.name);
         } else if (each.up() && !each.serving()) {
             say("%s is being replaced and serves again at %.1f s", each.name, each.servesFrom() / 1e9);
         }

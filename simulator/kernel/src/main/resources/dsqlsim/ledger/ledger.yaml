@@ -520,7 +520,7 @@ adjudicator.fencing:
   engineer: M. Bowes, DSQL adjudicator (marc-bowes.com)
 
 adjudicator.election-timeout:
-  note: Time without a keepalive after which a standby starts an election. Sampled again for each wait.
+  note: Time without a keepalive after which a standby starts an election. Sampled again for each wait. With a fixed value, a retry comes up to a quarter earlier.
   range: 30ms..60ms
   multi-region: 200ms..400ms
   plausible: 30ms..60ms to 1s..2s

@@ -47,10 +47,12 @@ final class ElectionTimer {
         }
     }
 
-    /** Moves the deadline to one random timeout from now. */
+    /** Moves the deadline to one random timeout from now. After a campaign, a narrow range of timeouts is extended downwards. */
     void resetDeadline() {
         long bits = self.drawBits(12, samples++);
-        long timeout = config.electionMin + Randomness.below(bits, config.electionMax - config.electionMin + 1);
+        long shortest = campaigns == 0 ? config.electionMin : config.electionMax - config.retrySpreadNanos;
+        self.rule(campaigns == 0 || config.electionMax - shortest >= config.retrySpreadNanos, "retries-at-a-random-time");
+        long timeout = shortest + Randomness.below(bits, config.electionMax - shortest + 1);
         int doublings = Math.min(MAX_DOUBLINGS, Math.max(0, campaigns - CAMPAIGNS_BEFORE_BACKOFF));
         deadline = self.world().now() + (timeout << doublings);
         if (deadline < scheduledAt && timer.pending() && !config.electOnLease) {
@@ -65,8 +67,7 @@ final class ElectionTimer {
     /** Limits the remaining timeout to a random stagger, so that the standbys react to an eviction one after the other. */
     void expireSoon(long membershipEpoch) {
         long now = self.world().now();
-        long stagger = Randomness.below(
-                self.drawBits(14, membershipEpoch), Math.max(1, config.electionMax - config.electionMin));
+        long stagger = Randomness.below(self.drawBits(14, membershipEpoch), config.retrySpreadNanos);
         deadline = Math.max(now, Math.min(deadline, now + stagger));
         schedule();
     }

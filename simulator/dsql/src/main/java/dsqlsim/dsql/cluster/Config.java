@@ -76,6 +76,9 @@ public final class Config {
     public long electionMin;
     public long electionMax;
 
+    /** The width of the range in which a candidate retries. It is positive for a fixed timeout, so that a split vote does not recur. */
+    public final long retrySpreadNanos;
+
     /** The time that {@link #pace} has added to leases and election timeouts. */
     public long idleSlack;
 
@@ -182,6 +185,7 @@ public final class Config {
         keepaliveInterval = settings.nanos("adjudicator.keepalive-interval");
         electionMin = settings.range("adjudicator.election-timeout")[0];
         electionMax = settings.range("adjudicator.election-timeout")[1];
+        retrySpreadNanos = Math.max(electionMax - electionMin, electionMax / 4);
         electionTime = settings.distribution("adjudicator.election-time");
         electOnLease = settings.text("adjudicator.election-trigger").equals("lease");
         preVote = settings.on("adjudicator.pre-vote");

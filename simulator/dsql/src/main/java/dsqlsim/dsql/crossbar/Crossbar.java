@@ -31,7 +31,9 @@ import java.util.Arrays;
 public final class Crossbar extends DsqlNode {
     private static final Entry[] NONE = {};
     private static final long FETCH_AGAIN = 50_000_000L;
-    private static final long STALL = 250_000_000L;
+    /** A stream that has released nothing for this many nanoseconds is stalled. */
+    public static final long STALL = 250_000_000L;
+
     private static final long SWEEP_EVERY = 1_000_000_000L;
     private static final long TELL_EVERY = 1_000_000_000L;
 

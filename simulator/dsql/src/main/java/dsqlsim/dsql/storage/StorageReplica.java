@@ -59,6 +59,13 @@ public final class StorageReplica extends DsqlNode implements Subscriber, MapHol
     private long catchUpNanos;
 
     private long servesFrom;
+
+    /** True if its rebuild has taken its time, and it waits only for the next release of its feed. */
+    private boolean awaitsFeed;
+
+    /** The time of the latest release that reached it. A replay does not count, because a stalled crossbar also sends one. */
+    private long releaseHeardAt = -Crossbar.STALL - 1;
+
     private Crossbar feed;
     private final ParkedReads parked = new ParkedReads();
     private final ReplicaLag lag = new ReplicaLag();
@@ -68,7 +75,7 @@ public final class StorageReplica extends DsqlNode implements Subscriber, MapHol
 
     private final Timer resyncTimer = new Timer(this, Kinds.TIMER, this::resync);
     private final Timer rebuildTimer = new Timer(this, Kinds.TIMER, this::load);
-    private final Timer caughtUpTimer = new Timer(this, Kinds.TIMER, this::serve);
+    private final Timer caughtUpTimer = new Timer(this, Kinds.TIMER, this::onCatchUpEnd);
     public final StorageReplacement replacement = new StorageReplacement(this);
 
     /** Creates an empty replica. */
@@ -116,7 +123,7 @@ public final class StorageReplica extends DsqlNode implements Subscriber, MapHol
         return serving;
     }
 
-    /** When its replacement will have caught up, in nanoseconds, if nothing goes wrong meanwhile. */
+    /** Returns the earliest time at which its rebuild can end. */
     public long servesFrom() {
         return servesFrom;
     }
@@ -152,6 +159,14 @@ public final class StorageReplica extends DsqlNode implements Subscriber, MapHol
 
     @Override
     public void onRelease(Crossbar crossbar, long after, long upTo, Entry[] entries) {
+        releaseHeardAt = world.now();
+        apply(crossbar, after, upTo, entries);
+        if (awaitsFeed) {
+            serve();
+        }
+    }
+
+    private void apply(Crossbar crossbar, long after, long upTo, Entry[] entries) {
         feed = crossbar;
         rule(!serving || !parked.anyReady(watermark), "answers-as-soon-as-it-can");
         if (rows == null || leftBehind()) {
@@ -209,7 +224,7 @@ public final class StorageReplica extends DsqlNode implements Subscriber, MapHol
         if (rows != null && after > watermark) {
             rebuild();
         } else {
-            onRelease(crossbar, after, upTo, config.bug(PlantedBug.STORAGE_SKIPS_REPLAYS) ? NONE : entries);
+            apply(crossbar, after, upTo, config.bug(PlantedBug.STORAGE_SKIPS_REPLAYS) ? NONE : entries);
         }
     }
 
@@ -389,6 +404,7 @@ public final class StorageReplica extends DsqlNode implements Subscriber, MapHol
         Arrays.fill(lastSequence, 0);
         watermark = -1;
         serving = false;
+        awaitsFeed = false;
     }
 
     /** Starts to restore its rows from the snapshot. Reads go to other replicas until it has caught up. */
@@ -448,10 +464,20 @@ public final class StorageReplica extends DsqlNode implements Subscriber, MapHol
         }
     }
 
+    /** A replica cannot catch up with a silent feed, such as that of a zone which is cut off. */
+    private void onCatchUpEnd() {
+        awaitsFeed = true;
+        if (world.now() - releaseHeardAt <= Crossbar.STALL) {
+            serve();
+        }
+    }
+
     private void serve() {
         if (leftBehind()) {
             return; // What it lacks came before it had caught up, and is not kept any more.
         }
+        atLeast(releaseHeardAt, world.now() - Crossbar.STALL, "is-ready-only-with-a-live-feed");
+        awaitsFeed = false;
         serving = true;
         became("rebuilds", "serves", "caught up");
         if (hasServed && !restored) {
@@ -464,6 +490,7 @@ public final class StorageReplica extends DsqlNode implements Subscriber, MapHol
 
     @Override
     public void audit() {
-        rule(serving || empty || rebuildTimer.isSet() || caughtUpTimer.isSet(), "replacement-has-an-end");
+        boolean pending = rebuildTimer.isSet() || caughtUpTimer.isSet() || awaitsFeed;
+        rule(serving || empty || pending, "replacement-has-an-end");
     }
 }
