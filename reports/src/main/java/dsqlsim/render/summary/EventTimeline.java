@@ -2,6 +2,7 @@ package dsqlsim.render.summary;
 
 import dsqlsim.diagnosis.AssumedWaits;
 import dsqlsim.diagnosis.EventPhrases;
+import dsqlsim.diagnosis.FailedElections;
 import dsqlsim.diagnosis.FaultCategory;
 import dsqlsim.render.document.ComposedReport.Section;
 import dsqlsim.render.document.TableOf;
@@ -57,6 +58,10 @@ public final class EventTimeline {
         EventTimeline timeline = new EventTimeline(result);
         List<TimelineEntry> entries = timeline.recorded();
         entries.addAll(new MeasuredEvents(result).all(entries));
+        for (FailedElections each : FailedElections.in(result.events(), 0, Double.POSITIVE_INFINITY)) {
+            String text = each.clause() + (each.count() == 1 ? "" : ", until " + clock(each.toSeconds()));
+            entries.add(TimelineEntry.measured(each.fromSeconds(), EventTypes.CANDIDACY, text, Tone.PLAIN));
+        }
         entries.addAll(SafetyWords.entries(result));
         entries.sort(Comparator.comparingDouble(TimelineEntry::at));
         return timeline.lines(entries);

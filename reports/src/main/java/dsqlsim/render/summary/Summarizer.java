@@ -475,6 +475,10 @@ public final class Summarizer {
         PhaseFigures.longest(outage.fault(), outage.time())
                 .ifPresent(each -> sentences.add("Longest phase" + outage.run() + ": " + each + "."));
         sentences.addAll(replays(outage));
+        Optional.ofNullable(OutageCause.waitOf(outage.time()))
+                .map(DecidingWait::activeLeaders)
+                .ifPresent(each -> sentences.add("The model puts leaders in a region without clients. With all leaders in"
+                        + " the active one, as the DSQL paper places them (" + values(each) + ")" + outcome(each)));
         sentences.addAll(timers.ofCause());
         if (outage.cause().isPresent() && outage.causes().stream().anyMatch(WorstOutage::missesRto)) {
             sentences.add("To test remedies, run 'dsqlsim assess'.");
@@ -499,14 +503,21 @@ public final class Summarizer {
                                 : wait.replays().size() - 1);
         for (ReplayedOutage each : wait.replays()) {
             if (shown.set().keySet().stream().limit(1).anyMatch(each.set()::containsKey)) {
-                List<String> values = new ArrayList<>();
-                each.set().forEach((path, value) -> values.add(path + " = " + value));
-                sentences.add(
-                        "With " + Words.listed(values) + (hasSeveralFaults() ? ", this downtime is " : ", the RTO is ")
-                                + (each.open() ? "at least " : "") + Figures.duration(each.seconds()) + ".");
+                sentences.add("With " + values(each) + outcome(each));
             }
         }
         return sentences;
+    }
+
+    private static String values(ReplayedOutage replay) {
+        List<String> values = new ArrayList<>();
+        replay.set().forEach((path, value) -> values.add(path + " = " + value));
+        return Words.listed(values);
+    }
+
+    private String outcome(ReplayedOutage replay) {
+        return (hasSeveralFaults() ? ", this downtime is " : ", the RTO is ") + (replay.open() ? "at least " : "")
+                + Figures.duration(replay.seconds()) + ".";
     }
 
     private List<SummaryLine> findings() {

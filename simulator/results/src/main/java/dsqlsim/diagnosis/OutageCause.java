@@ -104,7 +104,8 @@ public record OutageCause(RecoveryPhase phase, String subject, String clause) {
         if (wait != null
                 && phase == RecoveryPhase.UNEXPLAINED
                 && !wait.replays().isEmpty()) {
-            return new OutageCause(phase, null, "replays found no single wait that decides this outage");
+            String observed = wait.condition() == null ? "" : wait.condition() + "; ";
+            return new OutageCause(phase, null, observed + "replays found no single wait that decides this outage");
         }
         if (wait != null && wait.condition() != null) {
             String condition = DetectorNotes.evictionExplains(result, time, phase)

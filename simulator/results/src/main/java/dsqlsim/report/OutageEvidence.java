@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The findings behind the phases of an outage, and behind its attribution to a fault.
@@ -71,21 +72,36 @@ public record OutageEvidence(
      * @param setting the model parameter or workload key that sets the length of the wait; null if none does
      * @param value the value of that setting in the run, also if it is a default
      * @param replays the runs that tested this wait and any others, with those of this wait last; empty if the wait is only inferred
+     * @param activeLeaders the shorter outage with all of DSQL's leaders in the clients' region; null unless a miss rests on leaders in a
+     *     region that no client uses
      */
-    @JsonPropertyOrder({"phase", "condition", "setting", "value", "replays"})
+    @JsonPropertyOrder({"phase", "condition", "setting", "value", "replays", "active-leaders"})
     public record DecidingWait(
             @JsonProperty(required = true) String phase,
             @JsonInclude(JsonInclude.Include.NON_NULL) String condition,
             @JsonInclude(JsonInclude.Include.NON_NULL) String setting,
             @JsonInclude(JsonInclude.Include.NON_NULL) String value,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ReplayedOutage> replays) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ReplayedOutage> replays,
+
+            @JsonProperty("active-leaders") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            ReplayedOutage activeLeaders) {
         public DecidingWait {
             replays = Frozen.list(replays);
         }
 
         /** A wait that no replay has tested. */
         public DecidingWait(String phase, String condition, String setting, String value) {
-            this(phase, condition, setting, value, List.of());
+            this(phase, condition, setting, value, List.of(), null);
+        }
+
+        /** Returns this wait with the runs that tested it. */
+        public DecidingWait testedBy(List<ReplayedOutage> runs) {
+            return new DecidingWait(phase, condition, setting, value, runs, activeLeaders);
+        }
+
+        /** Returns this wait with its outage under leaders in the clients' region. */
+        public DecidingWait withActiveLeaders(ReplayedOutage outage) {
+            return new DecidingWait(phase, condition, setting, value, replays, outage);
         }
     }
 }

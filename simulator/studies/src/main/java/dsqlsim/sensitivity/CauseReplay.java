@@ -95,8 +95,12 @@ public final class CauseReplay {
                         && OutageCause.waitOf(each.time()).replays().isEmpty())
                 .flatMap(outage -> {
                     ReplayOverrides overrides = ReplayOverrides.of(scenario, outage);
-                    return new ReplaySearch(overrides, new WaitReplays(overrides, adaptation, simulation, tasks))
-                            .find()
+                    WaitReplays replays = new WaitReplays(overrides, adaptation, simulation, tasks);
+                    Optional<DecidingWait> found = new ReplaySearch(overrides, replays).find();
+                    return new IdleLeaders(overrides, replays)
+                            .replay()
+                            .map(found.orElse(OutageCause.waitOf(outage.time()))::withActiveLeaders)
+                            .or(() -> found)
                             .map(cause -> withCause(result, outage.time(), cause));
                 })
                 .orElse(result);

@@ -7,6 +7,7 @@ import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.OutageSpan;
 import dsqlsim.report.Outages;
+import dsqlsim.report.ReplayedOutage;
 import dsqlsim.run.conclude.Variation;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
@@ -77,6 +78,10 @@ record ReplayOverrides(Scenario scenario, WorstOutage outage, boolean open, doub
                 && wait.setting().endsWith("." + FiredTimers.TIMEOUT);
     }
 
+    boolean isShortenedIn(ReplayedOutage replay) {
+        return !replay.open() && replay.seconds() <= (1 - CauseReplay.EFFECT_SHARE) * seconds;
+    }
+
     boolean isAffected(WorkloadSpec workload) {
         RecoveryTime time = outage.time();
         return time.workload() == null
@@ -103,6 +108,9 @@ record ReplayOverrides(Scenario scenario, WorstOutage outage, boolean open, doub
                     values.put(settable("workload." + each.name() + FAILOVER), others.toString());
                 }
             }
+        } else if (IdleLeaders.PLACEMENT.equals(wait.setting())
+                && scenario.topology().places().fullRegionNames().contains(wait.value())) {
+            values.put(wait.setting(), wait.value());
         } else if (RecoveryPhase.FAULT.is(wait.phase())) {
             // The length of random faults is the period in which they begin, and not the time to a repair.
             scenario.faults().stream()

@@ -121,12 +121,8 @@ final class ReplaySearch {
     /** Returns true if a replay changed a wait in one direction, and the RTO followed. */
     private boolean moved(DecidingWait wait, boolean longer) {
         return replays.outcome(wait, longer)
-                .filter(each -> longer ? isLonger(each) : isShorter(each))
+                .filter(each -> longer ? isLonger(each) : overrides.isShortenedIn(each))
                 .isPresent();
-    }
-
-    private boolean isShorter(ReplayedOutage replay) {
-        return !replay.open() && replay.seconds() <= (1 - CauseReplay.EFFECT_SHARE) * overrides.seconds();
     }
 
     private boolean isLonger(ReplayedOutage replay) {
@@ -136,13 +132,12 @@ final class ReplaySearch {
     /** Returns a wait with all replays. Its own come last. */
     private DecidingWait tested(DecidingWait wait) {
         Scenario scenario = overrides.scenario();
-        return new DecidingWait(
-                wait.phase(),
-                wait.condition(),
-                wait.setting(),
-                scenario.isEstimate() && wait.setting() != null
-                        ? InputLines.realValue(scenario, wait.setting(), wait.value())
-                        : wait.value(),
-                replays.endingWith(wait));
+        String value = scenario.isEstimate() && wait.setting() != null
+                ? InputLines.realValue(scenario, wait.setting(), wait.value())
+                : wait.value();
+        // The run has observed its failed elections, so no replay refutes them.
+        boolean leaderless = RecoveryPhase.DETECT.is(inferred.phase()) || RecoveryPhase.ELECT.is(inferred.phase());
+        String condition = leaderless && wait.condition() == null ? inferred.condition() : wait.condition();
+        return new DecidingWait(wait.phase(), condition, wait.setting(), value).testedBy(replays.endingWith(wait));
     }
 }

@@ -2,6 +2,7 @@ package dsqlsim.run.conclude;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.collect.TimedList;
+import dsqlsim.diagnosis.FailedElections;
 import dsqlsim.fault.Target;
 import dsqlsim.kernel.TimerLog;
 import dsqlsim.kernel.TimerLog.StartedTimer;
@@ -420,12 +421,17 @@ final class OutageWait {
             return settings.of(withoutRepair, condition, null);
         }
         if (isBlocked(phase) && !endedWithoutRepair) {
-            String condition =
-                    eviction().or(this::obstacle).or(this::recurrence).orElse(null);
+            String condition = eviction()
+                    .or(this::obstacle)
+                    .or(this::recurrence)
+                    .or(this::failedElections)
+                    .orElse(null);
             return settings.of(condition == null ? phase : RecoveryPhase.FAULT, condition, null);
         }
         boolean away = phase == RecoveryPhase.READMIT || phase == RecoveryPhase.TRAFFIC_SWITCH;
-        DecidingWait wait = settings.of(phase, away ? eviction().orElse(null) : null, timers.get(phase.id()));
+        boolean leaderless = phase == RecoveryPhase.DETECT || phase == RecoveryPhase.ELECT;
+        Optional<String> condition = away ? eviction() : failedElections().filter(_ -> leaderless);
+        DecidingWait wait = settings.of(phase, condition.orElse(null), timers.get(phase.id()));
         // If no limit of the clients fired, only the repaired host can have ended their wait.
         return phase == RecoveryPhase.DEAD_CONNECTION && wait.setting() == null && !open && saw(EventTypes.FAULT_HEALED)
                 ? settings.of(
@@ -630,6 +636,10 @@ final class OutageWait {
 
     private boolean hasStandby() {
         return workload.hosted() && workload.application().standby() != null;
+    }
+
+    private Optional<String> failedElections() {
+        return FailedElections.causeOf(events, time.from(), Math.min(end(time), run.endNanos() / 1e9));
     }
 
     private Optional<String> recurrence() {

@@ -85,14 +85,9 @@ public record SymptomGroup(
                 tested.stream().map(RemedyTrial::shown));
         return firstDowntime()
                 .flatMap(symptom -> symptom.waitedFor()
-                        .map(wait -> new DecidingWait(
-                                wait.phase(),
-                                wait.condition(),
-                                wait.setting(),
-                                wait.value(),
-                                changed.flatMap(each -> confirmation(symptom, each).stream())
-                                        .limit(1)
-                                        .toList())));
+                        .map(wait -> wait.testedBy(changed.flatMap(each -> confirmation(symptom, each).stream())
+                                .limit(1)
+                                .toList())));
     }
 
     /** Returns the outage of a trial that changes only the awaited setting of a symptom; empty unless the RTO falls. */
