@@ -250,6 +250,19 @@ rules:
     part: body
     match: ' (?<name>pg_(try_)?advisory_(xact_)?lock(_shared)?) \('
     source: floci
+  # github.com/beekeeper-studio/beekeeper-studio, issue 3224. The SQLSTATE is assumed.
+  - id: backend-pid
+    sqlstate: "0A000"
+    message: function pg_backend_pid not supported
+    match: ' pg_backend_pid \( \)'
+    needs: [pg_backend_pid]
+    source: reports
+  - id: backend-pid
+    sqlstate: "0A000"
+    message: function pg_backend_pid not supported
+    part: body
+    match: ' pg_backend_pid \( \)'
+    source: reports
   - id: lock-table
     sqlstate: "0A000"
     message: 'unsupported statement: Lock'
@@ -1099,6 +1112,7 @@ instead:
   custom-settings: Pass the value as a parameter of each statement.
   listen-notify: Poll a table, or use a message queue.
   advisory-locks: Update a row that represents the lock, and retry on 40001.
+  backend-pid: Use sys.current_session_id().
   lock-table: Use SELECT FOR UPDATE on the rows, and retry on 40001.
   cursors: Read in pages by key.
   truncate: Use DELETE in batches, or drop and create the table.

@@ -108,6 +108,8 @@ class ClientIdiomsTest {
 
     @Test
     void aSessionIsCancelledByEitherOfItsProcessIds() {
+        assertThat(other.sql("select pg_backend_pid()")).isEqualTo("0A000");
+        other.run("select dsqlsim.allow('backend-pid', 'session')");
         for (String pid : List.of(String.valueOf(other.session.processId()), other.sql("select pg_backend_pid()"))) {
             other.post(PgMessage.of('Q', "select pg_sleep(60)"));
             assertThat(client.sql("select pg_cancel_backend(" + pid + ")")).isEqualTo("t");
@@ -119,7 +121,7 @@ class ClientIdiomsTest {
     @Test
     void terminatingAllOtherBackendsEndsOnlyTheSessionsOfClients() {
         other.run("begin; update account set n = 99");
-        client.run("select dsqlsim.allow('catalog', 'session')");
+        client.run("select dsqlsim.allow('catalog, backend-pid', 'session')");
         client.run("select pg_terminate_backend(pid) from pg_stat_activity"
                 + " where datname = current_database() and pid <> pg_backend_pid()");
         assertThat(summary(other.await())).isEqualTo("57P01");

@@ -82,6 +82,9 @@ class SqlRulesTest {
             key-size | | insert into notes values (1, null, repeat('a', 1982))
             listen-notify | | listen a
             advisory-locks | | select pg_advisory_xact_lock(1)
+            backend-pid | | select pg_backend_pid()
+            backend-pid | | SELECT 1 WHERE PG_CATALOG."pg_backend_pid" ( ) > 0
+            backend-pid | | do 'begin perform pg_backend_pid(); end'
             lock-table | | lock table t in access share mode
             cursors | | declare c no scroll cursor without hold for select * from t; fetch 1 from c
             truncate | | truncate t
