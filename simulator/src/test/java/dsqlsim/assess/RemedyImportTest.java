@@ -74,7 +74,7 @@ class RemedyImportTest {
 
     /** Settings of clients, of servers outside AWS's services, and of the user's code or runbook. */
     private static final Pattern OUTSIDE_TEMPLATES = Pattern.compile(
-            "Patroni|PostgreSQL|HAProxy|pgBackRest|pg_basebackup|Prometheus|HikariCP|pgjdbc|JDBC|in Java|retry policy"
+            "Patroni|PostgreSQL|HAProxy|pgBackRest|pg_basebackup|Prometheus|The pool's|driver|silent server|lifetime|DNS cache|retry policy"
                     + "|runbook|code|data source|The connection string|primary key|StartZonalShift|CreateBlueGreenDeployment"
                     + "|whose action|Dimensions|Point-in-time recovery of the cluster");
 

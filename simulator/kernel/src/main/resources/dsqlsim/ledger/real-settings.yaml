@@ -2,6 +2,7 @@
 # The first entry that fits a change names its cause. If several changes remove the same misses, an earlier entry wins.
 # An entry is named by the kind of its cause, with a number if that repeats. 'keys' is a regular expression.
 # RealSetting defines the conditions of 'if'. A setting with 'works-around' can remove a miss whose cause is elsewhere.
+# A field 'in-...' names the setting in some client libraries, which ClientSoftware defines. Without a stated library, the first one is shown.
 
 single-region-3:
   keys: "backup.copy-to|rds.backup-replication"
@@ -157,19 +158,22 @@ aurora.dns-ttl:
   keys: "aurora.dns-ttl"
   if: instances
   cause: Clients cache the address of the old writer for too long
-  setting: "The client's DNS cache, such as networkaddress.cache.ttl in Java"
+  setting: "The client's DNS cache"
+  in-java: "networkaddress.cache.ttl in Java"
 
 broken-connection:
   keys: "connections.on-broken"
   if: any
   cause: The pool keeps broken connections
-  setting: "The code that handles connection errors, such as a new pool after PG::ConnectionBad in Ruby"
+  setting: "The code that handles connection errors"
+  in-ruby: "a new pool after PG::ConnectionBad in Ruby"
 
 read-only-connection:
   keys: "connections.on-read-only"
   if: any
   cause: The pool keeps connections to a read-only instance
-  setting: "The pool's handling of SQLSTATE 25006, such as exceptionOverrideClassName in HikariCP, with a class that returns MUST_EVICT (in releases since November 2024)"
+  setting: "The pool's handling of SQLSTATE 25006"
+  in-hikaricp: "exceptionOverrideClassName in HikariCP, with a class that returns MUST_EVICT (in releases since November 2024)"
 
 contention:
   keys: "(tables|transactions|keys)[.].*"
@@ -181,13 +185,19 @@ saturation:
   keys: "connections.pool"
   if: smaller-pool
   works-around: Too many connections overload the database
-  setting: "The pool's size, such as maximumPoolSize in HikariCP"
+  setting: "The pool's size"
+  in-hikaricp: "maximumPoolSize in HikariCP"
+  in-psycopg: "max_size in psycopg_pool"
+  in-pgx: "MaxConns in pgxpool"
 
 saturation-2:
   keys: "connections.pool"
   if: any
   cause: The connection pool is too small
-  setting: "The pool's size, such as maximumPoolSize in HikariCP"
+  setting: "The pool's size"
+  in-hikaricp: "maximumPoolSize in HikariCP"
+  in-psycopg: "max_size in psycopg_pool"
+  in-pgx: "MaxConns in pgxpool"
 
 no-failover-endpoint:
   keys: "routing.failover"
@@ -199,13 +209,17 @@ dead-connection:
   keys: "timeout"
   if: any
   cause: Clients wait too long for a server that does not answer
-  setting: "The driver's timeout, such as socketTimeout in pgjdbc"
+  setting: "The timeout of the driver or the application"
+  in-java: "socketTimeout in pgjdbc"
+  in-pgx: "the deadline of the context in pgx"
 
 dead-connection-2:
   keys: "connections.dead-after"
   if: any
   cause: Clients wait too long for a server that does not answer
-  setting: "TCP keep-alive, such as keepalives_idle and tcp_user_timeout in libpq, or else socketTimeout in pgjdbc"
+  setting: "The detection of a silent server, by TCP keep-alive or a socket timeout"
+  in-libpq: "keepalives_idle and tcp_user_timeout in libpq"
+  in-java: "socketTimeout in pgjdbc"
 
 slow-server:
   keys: "monitoring[.].*"
@@ -415,7 +429,9 @@ dns-2:
   keys: "aurora.driver"
   if: aurora
   works-around: Clients find a new writer only through DNS
-  setting: "AWS Advanced JDBC Wrapper: the failover plugin in wrapperPlugins"
+  setting: "A driver that follows the cluster's topology"
+  in-java: "the failover plugin in wrapperPlugins of the AWS Advanced JDBC Wrapper"
+  in-psycopg: "the failover plugin of the AWS Advanced Python Wrapper"
 
 dns-3:
   keys: "routing.(by|policy|weights.*)"
@@ -427,13 +443,18 @@ read-only-connection-2:
   keys: "connections.max-age"
   if: any
   works-around: The pool keeps connections to a read-only instance
-  setting: "The lifetime of a connection, such as maxLifetime in HikariCP"
+  setting: "The lifetime of a connection"
+  in-hikaricp: "maxLifetime in HikariCP"
+  in-psycopg: "max_lifetime in psycopg_pool"
+  in-pgx: "MaxConnLifetime in pgxpool"
 
 catch-up:
   keys: "connections.wait"
   if: any
   works-around: Requests queue during the outage, and their backlog delays the recovery
-  setting: "The pool's wait, such as connectionTimeout in HikariCP"
+  setting: "The pool's wait"
+  in-hikaricp: "connectionTimeout in HikariCP"
+  in-psycopg: "timeout in psycopg_pool"
 
 client-delay-2:
   keys: "retry(.attempts|.errors|.unknown)?"

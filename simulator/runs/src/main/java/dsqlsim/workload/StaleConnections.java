@@ -197,14 +197,16 @@ final class StaleConnections {
                             + Math.round(scale * readOnlyMax) + " of its "
                             + Math.round(scale * sizeAtReadOnlyMax)
                             + " connections; this share varies with the seed. Set connections.on-read-only to reconnect,"
-                            + " lower connections.max-age, or use a topology-aware driver."));
+                            + " or lower connections.max-age."));
         }
         long waited = Math.max(longestWaitNanos, currentWaitNanos());
         if (waited > LONG_WAIT_NANOS) {
             warnings.add(new Warning(
                     WarningKind.POOL_PROBLEM,
                     at.spec().name() + ": transactions waited up to " + waited / SECOND_NANOS
-                            + " s on dead connections. Set a shorter timeout or connections.dead-after."));
+                            + " s on dead connections. Set a "
+                            + (at.spec().timeoutNanos() == WorkloadSpec.NONE ? "timeout, or a shorter" : "shorter timeout or")
+                            + " connections.dead-after."));
         }
         if (keptBroken) {
             warnings.add(

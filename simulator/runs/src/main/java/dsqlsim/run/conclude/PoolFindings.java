@@ -20,6 +20,9 @@ record PoolFindings(FinishedRun run, ResultBuilder measured) {
     /** Closed-loop clients that spend less of their latency in the queue lose little throughput. */
     private static final double NOTABLE_WAIT_SHARE = 0.1;
 
+    /** A pool whose steady states use at most this share of it is large enough, even if a fault fills it. */
+    private static final double AMPLE_SHARE = 0.5;
+
     List<WorkloadResult> addTo(List<WorkloadResult> results) {
         List<WorkloadResult> all = new ArrayList<>(results);
         for (int i = 0; i < run.scenario().workloads().size(); i++) {
@@ -52,15 +55,26 @@ record PoolFindings(FinishedRun run, ResultBuilder measured) {
         return load;
     }
 
+    private int realSize(int workload) {
+        double scale = run.scenario().settings().scale().connections(workload);
+        return (int) Math.round(
+                run.scenario().workloads().get(workload).connections().pool() * scale);
+    }
+
+    /** Returns true if a queue for connections is the backlog of a fault, and not a sign of a small pool. */
+    private boolean isAmple(int workload) {
+        double busy = measured.connectionsNeeded(workload, 0);
+        return !run.scenario().faults().isEmpty() && busy > 0 && busy <= AMPLE_SHARE * realSize(workload);
+    }
+
     private PoolSize size(int workload) {
         WorkloadSpec load = run.scenario().workloads().get(workload);
         PoolOrigin origin = load.client().poolOrigin();
-        double scale = run.scenario().settings().scale().connections(workload);
-        int size = (int) Math.round(load.connections().pool() * scale);
+        int size = realSize(workload);
+        boolean blocked = run.clients().hangs(load.name()) || isAmple(workload);
         int needed = load.arrivals() instanceof ArrivalsSpec.Closed
                 ? origin.needed()
-                : (int) Math.ceil(
-                        measured.connectionsNeeded(workload, run.clients().hangs(load.name()) ? 0 : size));
+                : (int) Math.ceil(measured.connectionsNeeded(workload, blocked ? 0 : size));
         return new PoolSize(
                 size,
                 origin.source().name().toLowerCase(Locale.ROOT),
@@ -75,7 +89,8 @@ record PoolFindings(FinishedRun run, ResultBuilder measured) {
             WorkloadSpec load = run.scenario().workloads().get(i);
             int size = load.connections().pool();
             if ((run.clients().hangs(load.name()) && !isTooSmall(load))
-                    || run.clients().connections(load.name()) < size) {
+                    || run.clients().connections(load.name()) < size
+                    || isAmple(i)) {
                 continue;
             }
             PoolSize pool = size(i);

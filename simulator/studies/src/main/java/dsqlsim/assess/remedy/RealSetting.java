@@ -5,6 +5,7 @@ import dsqlsim.assess.matrix.DrillMethod;
 import dsqlsim.assess.matrix.SystemFile;
 import dsqlsim.ledger.Settings;
 import dsqlsim.scenario.RdsInstance;
+import dsqlsim.words.Words;
 import dsqlsim.workload.ApplicationSpec;
 import dsqlsim.workload.ApplicationSpec.SwitchKind;
 import dsqlsim.workload.RoutingSpec;
@@ -12,8 +13,11 @@ import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.yaml.FactFile;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -25,21 +29,38 @@ import java.util.stream.IntStream;
  *
  * @param conditions those under which the setting exists, and its change confirms the cause
  * @param workaround true if a change of the setting can remove a miss whose cause is elsewhere
+ * @param examples the setting's name in some client software, the most common first
  */
-public record RealSetting(Pattern keys, List<String> conditions, FindingCause cause, boolean workaround, String name) {
+public record RealSetting(
+        Pattern keys,
+        List<String> conditions,
+        FindingCause cause,
+        boolean workaround,
+        String name,
+        Map<ClientSoftware, String> examples) {
+    private static final String EXAMPLE = "in-";
+
     public static final List<RealSetting> ALL = read(FactFile.resource("dsqlsim/ledger/real-settings.yaml"));
 
     private static List<RealSetting> read(FactFile file) {
         List<RealSetting> all = new ArrayList<>();
         for (FactFile.NamedFact entry : file.entries()) {
             boolean workaround = entry.fields().contains("works-around");
+            Map<ClientSoftware, String> examples = new LinkedHashMap<>();
+            for (String field : List.copyOf(entry.fields())) {
+                if (field.startsWith(EXAMPLE)) {
+                    String software = field.substring(EXAMPLE.length()).toUpperCase(Locale.ROOT);
+                    examples.put(ClientSoftware.valueOf(software), entry.text(field));
+                }
+            }
             all.add(new RealSetting(
                     Pattern.compile(entry.text("keys")),
                     List.of(entry.text("if").split(" ", -1)),
                     new FindingCause(
                             entry.name().replaceFirst("-\\d$", ""), entry.text(workaround ? "works-around" : "cause")),
                     workaround,
-                    entry.text("setting")));
+                    entry.text("setting"),
+                    examples));
         }
         file.requireSound();
         return List.copyOf(all);
@@ -72,11 +93,38 @@ public record RealSetting(Pattern keys, List<String> conditions, FindingCause ca
         return all;
     }
 
+    /** Returns the names of the settings that some changes need, with examples for the clients that they change. */
     public static List<String> names(SystemFile system, List<SystemChange> changes) {
+        List<WorkloadSpec> clients =
+                changedClients(system, SystemChange.apply(system, changes).orElseThrow());
         return changedBy(system, changes).stream()
-                .map(RealSetting::name)
+                .map(each -> each.nameFor(clients))
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the workloads whose timeout or connections differ; all of them if only the database's settings do. */
+    private static List<WorkloadSpec> changedClients(SystemFile before, SystemFile after) {
+        List<WorkloadSpec> changed = before.scenario().workloads().stream()
+                .filter(was -> after.scenario().workloads().stream()
+                        .anyMatch(is -> is.name().equals(was.name())
+                                && (is.timeoutNanos() != was.timeoutNanos()
+                                        || !is.connections().equals(was.connections()))))
+                .toList();
+        return changed.isEmpty() ? before.scenario().workloads() : changed;
+    }
+
+    /** A workload that names no library gets the first example. One whose library has no example gets none. */
+    private String nameFor(List<WorkloadSpec> clients) {
+        List<String> fitting = clients.stream()
+                .map(each -> each.client().libraries())
+                .flatMap(libraries -> examples.keySet().stream()
+                        .filter(each -> libraries.isEmpty() || each.isUsedBy(libraries))
+                        .limit(1))
+                .distinct()
+                .map(examples::get)
+                .toList();
+        return fitting.isEmpty() ? name : name + ", such as " + Words.listed(fitting);
     }
 
     /** Returns the real settings in which two systems differ. */
