@@ -795,7 +795,7 @@ health.region-late:
   inferred: unpublished; with little more delay, commits across shards no longer fit into the lease
 
 health.bad-share:
-  note: Share of bad probes at which a zone, a region or a link is suspected. A probe that loses a packet is bad.
+  note: Share of bad probes at which a zone, a region or a link is suspected. A probe that loses a packet is bad. A part that still serves its clients is drained only at up to three times this share.
   share: 8%
   plausible: 2% to 25%
   inferred: unpublished; FoundationDB reports a peer at 10% of timeouts

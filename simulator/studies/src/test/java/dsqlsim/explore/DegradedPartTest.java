@@ -68,6 +68,8 @@ class DegradedPartTest {
             1 | | impair: {between: [[us-east-1], [us-east-1]], loss: 1%}
             1 | | impair: {between: [[us-east-1], [us-east-1]], loss: 3%}
             1 | | impair: {between: [[us-east-1], [us-east-1]], delay: 4ms}
+            1 | | impair: {isolate: [{role: adjudicator}], loss: 1%}
+            1 | | impair: {isolate: [us-east-1a], loss: 1%}
             1 | | impair: {isolate: [{role: control-plane}], loss: 30%}
             1 | | rolling-restart: {role: query-processor, down: 2s, gap: 100ms}
             1 | health.detector: off | impair: {isolate: [us-east-1a], loss: 30%}
@@ -89,6 +91,7 @@ class DegradedPartTest {
         "two-brief-drops, 0",
         "slow-zone-and-hosts, 3",
         "uniform-delay, 0",
+        "lightly-lossy-leader, 0",
         "dead-storage, 0"
     })
     @Tag("long")

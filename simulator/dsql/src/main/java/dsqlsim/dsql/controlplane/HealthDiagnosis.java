@@ -4,6 +4,7 @@ import dsqlsim.dsql.adjudicator.Adjudicator;
 import dsqlsim.dsql.cluster.DsqlNode;
 import dsqlsim.dsql.cluster.Layout;
 import dsqlsim.dsql.controlplane.Observations.Path;
+import dsqlsim.dsql.controlplane.Observations.ProbeFailure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,10 +27,32 @@ final class HealthDiagnosis {
     /** A part explains a bad link if it is on this share of the bad paths. The rest may be noise. */
     private static final double EXPLAINED_SHARE = 0.9;
 
+    /** A link that still serves needs this many times {@code health.bad-share}, because one lost packet delays every probe behind it. */
+    private static final double LOSSY_LINK_FACTOR = 3;
+
+    /** A zone that still serves needs this many times that share, because some window reaches the share itself by chance. */
+    private static final double LOSSY_ZONE_FACTOR = 1.5;
+
     /** A suspected part, with all the samples by which it was judged. */
     record Suspect(ClusterPart part, Observations samples) {
         boolean isEndOfLink() {
             return !samples.all().get(0).path().isDirect();
+        }
+
+        /** Returns true if light packet loss can explain this zone or end of a link. A slow or cut link fails nearly all probes of a path. */
+        boolean hasOnlyLightLoss(HealthRules rules) {
+            double factor = isEndOfLink() ? LOSSY_LINK_FACTOR : LOSSY_ZONE_FACTOR;
+            // A round can end before a lost probe is sent again, so loss also makes some probes silent.
+            boolean lossy = samples.symptom().stillServes()
+                    || (samples.symptom() == ProbeFailure.SILENT
+                            && samples.failedFor(rules.outageRounds()).isEmpty()
+                            && samples.all().stream().anyMatch(each -> each.symptom() == ProbeFailure.LOSS));
+            return (isEndOfLink() || part.isZone())
+                    && lossy
+                    && samples.badShare() < factor * rules.badShare()
+                    && samples.bad().paths().stream()
+                            .map(path -> samples.where(path::equals))
+                            .noneMatch(own -> own.bad().size() >= 2 * NODE_BAD_MIN && own.badShare() >= EXPLAINED_SHARE);
         }
 
         /** Returns true if this is a node with an outage in the window. Chance causes none, however small its share of the probes is. */

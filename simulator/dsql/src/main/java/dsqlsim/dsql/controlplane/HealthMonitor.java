@@ -244,7 +244,7 @@ public final class HealthMonitor {
         for (Suspect each : diagnosis.findings) {
             Suspicion suspicion = suspicionOf(each.part());
             // Unspecific trouble delays the return of a drained part, but cannot drain that part again.
-            boolean unspecific = rest.isUniform(each) || rest.isChance(each);
+            boolean unspecific = rest.isUniform(each) || rest.isChance(each) || isHarmless(each);
             if (suspicion.drained || !unspecific) {
                 suspicion.add(each);
             }
@@ -261,6 +261,10 @@ public final class HealthMonitor {
         if (due || !before.equals(drained())) {
             announce(rest);
         }
+    }
+
+    private boolean isHarmless(Suspect suspect) {
+        return suspect.hasOnlyLightLoss(rules) && !service.isHarmed();
     }
 
     private Suspicion suspicionOf(ClusterPart part) {
@@ -290,6 +294,7 @@ public final class HealthMonitor {
             if (suspicion.hasLasted(sustain)) {
                 self.rule(rest.isHealthierThan(finding), "removes-only-what-is-worse-than-the-rest");
                 self.rule(!rest.isUniform(finding), "uniform-trouble-drains-nothing");
+                self.rule(!isHarmless(finding), "light-loss-drains-nothing");
                 if (suspicion.part.isRegion()) {
                     considerEviction(suspicion, rest);
                 } else {
