@@ -15,7 +15,7 @@ faults:
   # Reads wait at the old owners in this zone while the first map is published.
   - {id: stream, at: 1250ms, for: 100ms, pause: {role: crossbar, zone: us-east-1a}}
   # The added replica lags when its progress is first heard of.
-  - {id: stream-again, at: 3900ms, for: 1700ms, pause: {role: crossbar, zone: us-east-1a}}
+  - {id: stream-again, at: 4150ms, for: 1450ms, pause: {role: crossbar, zone: us-east-1a}}
   - id: progress
     at: 4050ms
     for: 1300ms
