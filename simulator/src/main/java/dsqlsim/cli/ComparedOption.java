@@ -8,6 +8,7 @@ import dsqlsim.scenario.Architectures;
 import dsqlsim.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
@@ -20,6 +21,13 @@ final class ComparedOption {
             description =
                     "Run the scenario as 'compare' does: on this architecture, with an operator if it needs one, and with the faults moved to this region.")
     private String row;
+
+    ComparedOption() {}
+
+    /** Creates the option of an earlier command. {@code row} is null if that command lacked it. */
+    ComparedOption(@Nullable String row) {
+        this.row = row;
+    }
 
     boolean isGiven() {
         return row != null;

@@ -1,6 +1,8 @@
 package dsqlsim.cli;
 
 import dsqlsim.cli.Terminal.Progress;
+import dsqlsim.diff.ComparisonBasis;
+import dsqlsim.diff.PairedSeeds;
 import dsqlsim.diff.RunDiff;
 import dsqlsim.files.FileOutput.UnwritableOutputException;
 import dsqlsim.render.document.ComposedReport;
@@ -67,7 +69,8 @@ public final class DiffCommand implements Callable<Integer> {
     @Option(
             names = "--repeat",
             paramLabel = "N",
-            description = "Replications of each scenario, paired by seed. Default: the scenario's 'repeat'.")
+            description = "Replications of each scenario, paired by seed. Default: the scenario's 'repeat', and at least"
+                    + " 20 if two scenarios differ and neither states 'repeat: 1'.")
     private Integer repeat;
 
     @Mixin
@@ -110,15 +113,34 @@ public final class DiffCommand implements Callable<Integer> {
         }
         String a = arguments.get(0);
         String b = arguments.get(1);
+        ResultPairing pairing = new ResultPairing(options, Options.STANDARD, options.threads(), options.quiet());
         if (!isResult(a) && !isResult(b)) {
             RunDiff.SeededScenario first = entry(a);
             RunDiff.SeededScenario second = entry(b);
+            if (allowsPairs(first.scenario())
+                    && allowsPairs(second.scenario())
+                    && repeat(first) < PairedSeeds.PAIRS
+                    && !PairedSeeds.areEqual(first.scenario(), second.scenario())) {
+                return pairing.counted(
+                        a + ", " + b,
+                        progress -> RunDiff.ofPairs(first, second, Options.STANDARD, options.threads(), progress));
+            }
             return run(
                     a + ", " + b,
                     progress ->
                             RunDiff.of(first, second, repeat(first), Options.STANDARD, options.threads(), progress));
         }
-        return RunDiff.ofFiles(SharedText.path(a, arguments), result(a), SharedText.path(b, arguments), result(b));
+        RunResult first = result(a);
+        RunResult second = result(b);
+        Scenario given = isResult(a) && isResult(b) ? null : entry(isResult(a) ? b : a).scenario();
+        ComparisonBasis basis = given != null && allowsPairs(given)
+                ? pairing.simulated(first, second, given)
+                : pairing.stored(first, second);
+        return RunDiff.ofFiles(SharedText.path(a, arguments), first, SharedText.path(b, arguments), second, basis);
+    }
+
+    private boolean allowsPairs(Scenario scenario) {
+        return repeat == null && !scenario.oneRun();
     }
 
     private interface Running {

@@ -89,6 +89,9 @@ final class Terminal {
         private final boolean watched;
         private final long startedNanos;
         private boolean timed = true;
+        /** The number of steps that the line counts; 0 if it shows a percentage. */
+        private int steps;
+
         private long saidNanos;
         private boolean said;
         private long loggedNanos;
@@ -120,6 +123,12 @@ final class Terminal {
             return this;
         }
 
+        /** Counts the finished steps instead of showing a percentage. */
+        synchronized Progress counting(int all) {
+            steps = all;
+            return this;
+        }
+
         /** The share that is done; several threads may tell. */
         @Override
         public synchronized void accept(double done) {
@@ -140,7 +149,7 @@ final class Terminal {
                 return;
             }
             said = true;
-            to.print(String.format(Locale.ROOT, "%s%s: %.0f %%%s", CLEAR_LINE, name, share * 100, suffix(left)));
+            to.print(CLEAR_LINE + name + ": " + done("%.0f %%") + suffix(left));
             to.flush();
         }
 
@@ -150,7 +159,7 @@ final class Terminal {
                     : now - loggedNanos >= Math.max(LINES_NANOS, (now - startedNanos) / 10);
             if (due) {
                 loggedNanos = now;
-                to.println(String.format(Locale.ROOT, "%s: %.1f %%%s", name, share * 100, suffix(left)));
+                to.println(name + ": " + done("%.1f %%") + suffix(left));
                 to.flush();
             }
         }
@@ -161,6 +170,12 @@ final class Terminal {
                 to.print(CLEAR_LINE);
                 to.flush();
             }
+        }
+
+        private String done(String percentFormat) {
+            return steps == 0
+                    ? String.format(Locale.ROOT, percentFormat, share * 100)
+                    : (int) (share * steps + 1e-9) + " of " + steps;
         }
 
         private String suffix(double left) {

@@ -78,7 +78,8 @@ final class CommandGates {
 
     private static void diff(PlantedMiss miss, Path folder) throws IOException {
         Path passing = Files.writeString(folder.resolve("passing.yaml"), miss.passing());
-        String text = CommandAnswer.of(miss.text(), "diff", passing.toString()).text();
+        String text = CommandAnswer.of(OneSeed.scenario(miss.text()), "diff", passing.toString())
+                .text();
         assertFails(miss, !text.matches("(?s).*(FAIL|UNKNOWN).*"), text);
     }
 

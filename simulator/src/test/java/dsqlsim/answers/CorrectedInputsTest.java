@@ -316,7 +316,7 @@ class CorrectedInputsTest {
 
     @Test
     void theEndOfARunMakesAnOpenOutageNeitherBetterNorWorse(@TempDir Path folder) throws IOException {
-        String shorter = text("longer-open-outage");
+        String shorter = OneSeed.scenario(text("longer-open-outage"));
         Path longer =
                 Files.writeString(folder.resolve("longer.yaml"), shorter.replace("duration: 200s", "duration: 260s"));
         assertThat(CommandAnswer.of(shorter, "diff", longer.toString()).text().replaceAll("\\s+", " "))

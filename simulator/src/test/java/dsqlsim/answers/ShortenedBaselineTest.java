@@ -3,6 +3,7 @@ package dsqlsim.answers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.cli.CommandAnswer;
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,13 +13,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class ShortenedBaselineTest {
-    private static final String SYSTEM = """
+    private static final String SYSTEM = OneSeed.scenario("""
             dsqlsim: 1
             duration: 60s
             topology: {architecture: aurora-multi-az, regions: [us-east-1]}
             workload: [{name: app, arrivals: 10/s, timeout: 2s, transactions: {writes: 1}}]
             faults: [{at: 5s, for: 20s, pause: {role: writer}}]
-            """;
+            """);
 
     @Test
     void aRunThatEndsDuringItsOutageKeepsTheBaseline(@TempDir Path folder) throws IOException {

@@ -2,6 +2,7 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -15,14 +16,14 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class BaselineTest {
-    private static final String SMALL = """
+    private static final String SMALL = OneSeed.scenario("""
             dsqlsim: 1
             name: small
             duration: 3s
             topology: {architecture: dsql-single-region, regions: [us-east-1], shards: 1, partitions: 1}
             workload:
               - {name: orders, region: us-east-1, arrivals: 50/s, transactions: [{name: order, reads: 1, writes: 1}]}
-            """;
+            """);
 
     @TempDir
     private Path folder;

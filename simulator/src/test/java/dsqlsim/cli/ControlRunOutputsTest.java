@@ -4,6 +4,7 @@ import static dsqlsim.cli.CommandSession.FOLDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dsqlsim.cli.CommandSession.Outcome;
+import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -63,7 +64,7 @@ class ControlRunOutputsTest {
     @Tag("long")
     void theBaselineIsComparedWithTheControlRun() throws IOException {
         run("run healthy.yaml --json baseline.json");
-        String control = "run faulty.yaml --without zone --baseline baseline.json";
+        String control = "run faulty.yaml --without zone --baseline baseline.json --set " + OneSeed.OVERRIDE;
         assertThat(run(control + " --verbose").printed().replaceAll("\\s+", " "))
                 .contains("the runs are identical", "Events:");
         Outcome slower = run(control + " --set journal.persist=40ms");

@@ -49,6 +49,7 @@ import dsqlsim.render.summary.VerdictReasons;
 import dsqlsim.render.summary.WorkloadFigures;
 import dsqlsim.render.summary.WorkloadReport;
 import dsqlsim.render.text.TerminalReport;
+import dsqlsim.report.PassStatus;
 import dsqlsim.report.Replications;
 import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.Requirement;
@@ -161,7 +162,8 @@ public final class RunReport {
         blocks.add(WorkloadFigures.table(result));
         for (Requirement each : requirements) {
             ReportText name = new ReportText("Requirement: " + each.name());
-            blocks.add(each.isMet() ? name.then(Tone.GOOD, "PASS") : name.then(Tone.BAD, "FAIL"));
+            PassStatus status = PassStatus.of(each.verdict());
+            blocks.add(name.then(status.tone(), status.text()));
             blocks.add(evidence(each.unmet()));
         }
         cause().forEach(each -> blocks.add(each.only(FULL)));

@@ -18,6 +18,7 @@ import dsqlsim.report.DuplicateCommits;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.MetricDifference;
 import dsqlsim.report.OlderReasons;
+import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunAccount;
 import dsqlsim.report.RunStatus;
 import dsqlsim.report.StudySummary;
@@ -98,6 +99,10 @@ public final class DiffReport {
         String subject = diff.a().label() + " (a) and " + diff.b().label() + " (b)";
         if (outcome == null) {
             return new ReportHead("", Tone.PLAIN, "", subject, "", "");
+        }
+        if (outcome.change() == ChangeKind.UNKNOWN) {
+            String answer = "Run b may be worse: " + outcome.paired().shortage() + ".";
+            return new ReportHead(answer, PassStatus.UNKNOWN.tone(), PassStatus.UNKNOWN.text(), subject, "", "");
         }
         List<JudgedChange> judged = judged();
         ChangeKind overall = DiffOutcome.overall(judged);
@@ -272,7 +277,7 @@ public final class DiffReport {
         if (total != null) {
             rows.add(new SummaryRow(
                     total.name(),
-                    "Total downtime" + (isRepeated() ? " in run 1" : ""),
+                    "Total downtime" + (!isRepeated() ? "" : outcome.paired() == null ? " in run 1" : " (mean)"),
                     total.a(),
                     total.b(),
                     total.a().equals(total.b()) ? new ReportText("") : label(total)));

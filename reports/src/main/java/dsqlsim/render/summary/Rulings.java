@@ -22,8 +22,10 @@ public final class Rulings {
         List<String> reasons = new ArrayList<>(VerdictReasons.of(result));
         requirements.stream()
                 .filter(each -> !each.isMet())
-                .forEach(each ->
-                        reasons.add("Requirement missed: " + each.name() + ". Found: " + each.firstUnmet() + "."));
+                .forEach(each -> reasons.add(
+                        each.undecided()
+                                ? "Requirement not verified: " + each.name() + ". Reason: " + each.firstUnmet() + "."
+                                : "Requirement missed: " + each.name() + ". Found: " + each.firstUnmet() + "."));
         return explained(VerdictRules.ruling(result, requirements), reasons);
     }
 

@@ -413,8 +413,7 @@ public final class Summarizer {
                 .map(each -> Figures.count(result.replications().count()))
                 .ifPresent(all -> measures.add(judged("Runs", "", all + " of " + all, "", Verdict.MET)));
         new ConfirmationReport(result).seeds().ifPresent(measures::add);
-        requirements.forEach(each ->
-                measures.add(judged("Requirement", "", "", each.name(), each.isMet() ? Verdict.MET : Verdict.MISSED)));
+        requirements.forEach(each -> measures.add(judged("Requirement", "", "", each.name(), each.verdict())));
         return measures;
     }
 

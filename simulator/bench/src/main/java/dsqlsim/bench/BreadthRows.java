@@ -180,7 +180,7 @@ final class BreadthRows {
                 10,
                 "workloads",
                 7,
-                RUN + " --json a.json && " + RUN + " --seed 2 --baseline a.json",
+                RUN + " --json a.json && " + RUN + " --seed 2 --repeat 1 --baseline a.json",
                 BreadthRows::workloads);
         row("without", 60, "s", "diff s.yaml --without zone --threads 1 --set duration=#s");
         row("repeat", 10, "runs", RUN + " --repeat #");

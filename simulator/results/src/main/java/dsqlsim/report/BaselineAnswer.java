@@ -15,7 +15,9 @@ public record BaselineAnswer(
     public enum BaselineVerdict {
         WORSE,
         BETTER,
-        NOT_MEASURABLE
+        NOT_MEASURABLE,
+        /** The budget ended before the paired runs could exclude a regression. */
+        UNKNOWN
     }
 
     public BaselineAnswer {

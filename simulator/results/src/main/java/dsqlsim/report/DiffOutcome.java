@@ -6,17 +6,20 @@ import dsqlsim.words.Tone;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The judgement of run b against run a.
  *
- * @param change the worst of the decisive changes with the lowest rank
+ * @param change the worst of the decisive changes with the lowest rank; {@code unknown} if the budget ended before any was worse
  * @param tolerance the relative change that does not count
  * @param a the summary of the first run
  * @param b the summary of the second run
  * @param changes the verdicts and metrics that differ
  * @param steady the measurable changes of latency in the steady periods of the first runs; null without a fault, and up to 0.9.0
- * @param downtime the summed downtime of the first runs; null unless it is comparable and differs from an RTO, and up to 0.10.0
+ * @param downtime the summed downtime of the first runs, or its mean over paired runs; null unless it is comparable and differs from an
+ *     RTO, and up to 0.10.0
+ * @param paired the paired runs of both scenarios; null (and left out) if none was needed, and up to 0.14.0
  */
 public record DiffOutcome(
         ChangeKind change,
@@ -27,15 +30,19 @@ public record DiffOutcome(
         @JsonInclude(JsonInclude.Include.NON_NULL) List<JudgedChange> steady,
 
         @JsonProperty("total-downtime") @JsonInclude(JsonInclude.Include.NON_NULL)
-        JudgedChange downtime) {
-    /** The three answers of a comparison. */
+        JudgedChange downtime,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PairedSample paired) {
+    /** The answers of a comparison. Only a whole comparison can be unknown. */
     public enum ChangeKind {
         @JsonProperty("worse")
         WORSE,
         @JsonProperty("better")
         BETTER,
         @JsonProperty("not-measurable")
-        NOT_MEASURABLE;
+        NOT_MEASURABLE,
+        @JsonProperty("unknown")
+        UNKNOWN;
 
         /** Returns the answer for a change whose sign is positive if it does harm. */
         public static ChangeKind ofHarm(int sign) {
@@ -88,7 +95,8 @@ public record DiffOutcome(
                 b.withWorst(worstOfB.costing(b.cost())),
                 changes,
                 ofPeriods,
-                downtime);
+                downtime,
+                paired);
     }
 
     /** Returns the decisive changes of one kind. */

@@ -8,8 +8,9 @@ import java.util.List;
  * @param name in words: {@code no worse than main.json}
  * @param unmet what speaks against it, a line each; empty if it is met
  * @param judgesSystem false for a check of the simulator itself, which can fail a run but cannot make it pass
+ * @param undecided true if the runs cannot decide it; {@code unmet} then says why
  */
-public record Requirement(String name, List<String> unmet, boolean judgesSystem) {
+public record Requirement(String name, List<String> unmet, boolean judgesSystem, boolean undecided) {
     public Requirement {
         unmet = Frozen.list(unmet);
     }
@@ -17,6 +18,10 @@ public record Requirement(String name, List<String> unmet, boolean judgesSystem)
     /** Returns the first line of {@link #unmet} and the number of the others. The requirement must be unmet. */
     public String firstUnmet() {
         return unmet.get(0) + (unmet.size() > 1 ? ", and " + (unmet.size() - 1) + " more" : "");
+    }
+
+    public Verdict verdict() {
+        return isMet() ? Verdict.MET : undecided ? Verdict.UNKNOWN : Verdict.MISSED;
     }
 
     /** True if nothing speaks against it. */

@@ -103,7 +103,7 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
         boolean downtime = name.equals(StudySummary.DOWNTIME);
         List<Double> openA = open(a.scalar(downtime ? "rto" : name));
         List<Double> openB = open(b.scalar(downtime ? "rto" : name));
-        double level = LEVEL * (strict ? 1 : 10) * (downtime ? 5 : 1);
+        double level = level(downtime);
         boolean newlyOpen = !a.isOpen(name) && openB.contains(1.0);
         boolean unknown = a.isOpen(name) && !openA.contains(1.0);
         if ((newlyOpen && (paired || !openB.contains(0.0))) || (!unknown && passesTest(openA, openB, level))) {
@@ -118,6 +118,15 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
         return (!a.isOpen(name) || comparable)
                 && b.mean(name) > a.mean(name)
                 && ((agree(low, high) && exceedsNoise(name)) || passesTest(low, high, level));
+    }
+
+    private double level(boolean downtime) {
+        return LEVEL * (strict ? 1 : 10) * (downtime ? 5 : 1);
+    }
+
+    /** Applies the t test to a downtime that is no metric. */
+    boolean downtimeRises(List<Double> low, List<Double> high) {
+        return passesTest(low, high, level(true));
     }
 
     private static List<Double> open(Scalar of) {

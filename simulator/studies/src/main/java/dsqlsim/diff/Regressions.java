@@ -1,5 +1,8 @@
 package dsqlsim.diff;
 
+import dsqlsim.diff.ComparisonBasis.PairedRuns;
+import dsqlsim.diff.ComparisonBasis.SameScenario;
+import dsqlsim.diff.ComparisonBasis.StatedRuns;
 import dsqlsim.metric.Metric;
 import dsqlsim.metric.Metric.Better;
 import dsqlsim.metric.Metric.Topic;
@@ -18,7 +21,6 @@ import dsqlsim.report.PassStatus;
 import dsqlsim.report.RpoExposure;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunSummary;
-import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.SampledRuns;
 import dsqlsim.report.StudySummary;
@@ -34,11 +36,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Judges every verdict and metric of a run against an earlier one. A regression exceeds both chance and a tolerance. */
 public final class Regressions {
     static final double USUAL_TOLERANCE = 0.1;
     private static final String COMMIT_WAIT = "commit-wait.";
+    private static final String SAFETY = "safety ";
+
+    /** A t test needs this many pairs. Fewer cannot tell a change from chance. */
+    private static final int LEAST_PAIRS = 3;
+
+    private final @Nullable PairedRuns pairs;
+
+    /** True if chance can explain any difference. */
+    private final boolean inconclusive;
 
     private final RunResult before;
     private final RunResult now;
@@ -49,9 +61,12 @@ public final class Regressions {
     private final List<String> noisy = new ArrayList<>();
     private int compared;
 
-    private Regressions(RunResult before, RunResult now, double tolerance) {
-        this.before = before;
-        this.now = now;
+    private Regressions(RunResult statedBefore, RunResult statedNow, double tolerance, ComparisonBasis basis) {
+        pairs = basis instanceof PairedRuns runs ? runs : null;
+        inconclusive = basis instanceof SameScenario
+                || (pairs != null && pairs.sample().pairs() < LEAST_PAIRS);
+        before = pairs == null ? statedBefore : pairs.a();
+        now = pairs == null ? statedNow : pairs.b();
         this.tolerance = tolerance;
         RunSummary a = before.run();
         RunSummary b = now.run();
@@ -60,14 +75,34 @@ public final class Regressions {
         double drift = new OutageDrift(before, now).share(paired);
         test = new Significance(series(before), series(now), paired, !sameRequests, drift);
         backlog = PoolBacklog.between(before, now);
-        verdicts();
+        verdicts(statedBefore, statedNow);
         unseenRecovery();
         test.a().scalars().forEach(each -> figure(each.name()));
+        changes.replaceAll(this::ifConclusive);
     }
 
     /** Compares two results. {@code tolerance} is a share of the earlier value. */
     public static Regressions between(RunResult before, RunResult now, double tolerance) {
-        return new Regressions(before, now, tolerance);
+        return between(before, now, tolerance, new StatedRuns());
+    }
+
+    /** Compares two results on a basis. Paired runs give the metrics, and the results give the verdicts on their limits. */
+    public static Regressions between(RunResult before, RunResult now, double tolerance, ComparisonBasis basis) {
+        return new Regressions(before, now, tolerance, basis);
+    }
+
+    /** Returns true if the basis can show a change. */
+    boolean isConclusive() {
+        return !inconclusive;
+    }
+
+    /** One run suffices to show a safety violation. */
+    private JudgedChange ifConclusive(JudgedChange judged) {
+        boolean violation = judged.name().startsWith(SAFETY) && judged.change() == ChangeKind.WORSE;
+        return !inconclusive || violation || judged.change() == null
+                ? judged
+                : new JudgedChange(
+                        judged.name(), judged.a(), judged.b(), ChangeKind.NOT_MEASURABLE, false, judged.open());
     }
 
     /** Returns a line for each regression. */
@@ -78,12 +113,14 @@ public final class Regressions {
     /** Returns the answer that a result file records. */
     public BaselineOutcome recorded() {
         ChangeKind change = found().isEmpty() ? outcome().change() : ChangeKind.WORSE;
-        return new BaselineOutcome(change, tolerance, found(), lines(ChangeKind.BETTER));
+        return new BaselineOutcome(
+                change, tolerance, found(), lines(ChangeKind.BETTER), pairs == null ? null : pairs.sample());
     }
 
     /** Returns a warning if the runs are too noisy to judge a change that exceeds the tolerance. */
     public Optional<String> noiseWarning() {
         return noisy.stream()
+                .filter(_ -> !inconclusive)
                 .findFirst()
                 .map(name -> "The change of " + name + " from " + test.a().text(name) + " to "
                         + test.b().text(name) + " is not measurable in these runs. Use "
@@ -111,14 +148,22 @@ public final class Regressions {
     }
 
     DiffOutcome outcome() {
+        Optional<JudgedChange> downtime = (pairs == null
+                        ? SummedDowntime.change(test, tolerance)
+                        : SummedDowntime.change(test, tolerance, pairs.downtimeA(), pairs.downtimeB()))
+                .map(this::ifConclusive);
+        boolean worse = Stream.concat(changes.stream(), downtime.stream())
+                .anyMatch(each -> each.decisive() && each.change() == ChangeKind.WORSE);
+        boolean cutShort = pairs != null && pairs.sample().decidingBudget() != null;
         return new DiffOutcome(
-                DiffOutcome.overall(changes),
+                cutShort && !worse ? ChangeKind.UNKNOWN : DiffOutcome.overall(changes),
                 tolerance,
                 test.a().summary(),
                 test.b().summary(),
                 List.copyOf(changes),
                 null,
-                SummedDowntime.change(test, tolerance).orElse(null));
+                downtime.orElse(null),
+                pairs == null ? null : pairs.sample());
     }
 
     /** Reads the runs of a result. Figures that an older file lacks are derived from its first run, or left out. */
@@ -235,10 +280,10 @@ public final class Regressions {
         }
     }
 
-    private void verdicts() {
-        Map<String, PassStatus> earlier = verdicts(before);
-        now.safety().forEach(each -> earlier.putIfAbsent("safety " + each.check(), PassStatus.PASS));
-        verdicts(now).forEach((name, is) -> {
+    private void verdicts(RunResult statedBefore, RunResult statedNow) {
+        Map<String, PassStatus> earlier = verdictsOf(statedBefore, before);
+        now.safety().forEach(each -> earlier.putIfAbsent(SAFETY + each.check(), PassStatus.PASS));
+        verdictsOf(statedNow, now).forEach((name, is) -> {
             PassStatus was = earlier.getOrDefault(name, is);
             List<PassStatus> failing = List.of(PassStatus.UNKNOWN, PassStatus.FAIL);
             int harm = failing.indexOf(is) - failing.indexOf(was);
@@ -251,13 +296,13 @@ public final class Regressions {
         });
     }
 
-    private static Map<String, PassStatus> verdicts(RunResult result) {
+    /** A confirmed verdict tolerates a rare miss, so the {@code sampled} runs add only their safety violations. */
+    private static Map<String, PassStatus> verdictsOf(RunResult result, RunResult sampled) {
         Map<String, PassStatus> all = new LinkedHashMap<>(Map.of("verdict", PassStatus.of(result)));
-        for (SafetyResult each : result.safety()) {
-            all.put(
-                    "safety " + each.check(),
-                    each.verdict() == SafetyVerdict.VIOLATED ? PassStatus.FAIL : PassStatus.PASS);
-        }
+        result.safety().forEach(each -> all.put(SAFETY + each.check(), PassStatus.PASS));
+        Stream.concat(result.safety().stream(), sampled.safety().stream())
+                .filter(each -> each.verdict() == SafetyVerdict.VIOLATED)
+                .forEach(each -> all.put(SAFETY + each.check(), PassStatus.FAIL));
         result.expectations().forEach(each -> all.put("expectation " + each.text(), PassStatus.of(each.verdict())));
         result.faults().stream()
                 .filter(each -> each.objective() != null)

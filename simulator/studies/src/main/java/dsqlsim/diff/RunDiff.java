@@ -1,6 +1,10 @@
 package dsqlsim.diff;
 
 import dsqlsim.architecture.Architecture;
+import dsqlsim.confirm.SeedTest;
+import dsqlsim.diff.ComparisonBasis.PairedRuns;
+import dsqlsim.diff.ComparisonBasis.SameScenario;
+import dsqlsim.diff.ComparisonBasis.StatedRuns;
 import dsqlsim.diff.TransactionOutcomes.TransactionOutcome;
 import dsqlsim.parallel.Parallel;
 import dsqlsim.render.narrative.Story;
@@ -9,6 +13,7 @@ import dsqlsim.report.Diff;
 import dsqlsim.report.Diff.TransactionChanges;
 import dsqlsim.report.Diff.TransactionChanges.Changed;
 import dsqlsim.report.DiffOutcome;
+import dsqlsim.report.DiffOutcome.JudgedChange;
 import dsqlsim.report.MetricDifference;
 import dsqlsim.report.RunAccount;
 import dsqlsim.report.RunAccount.RunEffect;
@@ -40,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.DoubleConsumer;
 import java.util.function.IntFunction;
 
@@ -49,7 +55,7 @@ public final class RunDiff {
     private final RunResult first;
     private final RunResult second;
 
-    private RunDiff(ComparedSide a, ComparedSide b, Difference difference) {
+    private RunDiff(ComparedSide a, ComparedSide b, Difference difference, ComparisonBasis basis) {
         first = a.result();
         second = b.result();
         List<Warning> warnings = new ArrayList<>();
@@ -71,17 +77,26 @@ public final class RunDiff {
         modelWarning(a.label(), first, b.label(), second)
                 .map(each -> new Warning(WarningKind.UNEQUAL_RUNS, each))
                 .ifPresent(warnings::add);
+        if (basis instanceof SameScenario && first.run().seed() != second.run().seed()) {
+            warnings.add(new Warning(
+                    WarningKind.UNEQUAL_RUNS, "both sides have the same scenario, so their differences are chance"));
+        } else if (basis instanceof StatedRuns && a.isOneStoredRun() && b.isOneStoredRun()) {
+            warnings.add(new Warning(
+                    WarningKind.UNJUDGED_LIMIT,
+                    "each result has one seed, which cannot show a change that affects only other seeds, such as a"
+                            + " failover that becomes likely. A difference can also be chance. To compare "
+                            + PairedSeeds.PAIRS + " seeds, run 'dsqlsim diff' with a scenario file as a side"));
+        }
         List<MetricDifference> metrics = new PairedDifferences(a.scalars(), b.scalars()).differences(null, null);
-        Regressions judged = Regressions.between(first, second, Regressions.USUAL_TOLERANCE);
+        Regressions judged = Regressions.between(first, second, Regressions.USUAL_TOLERANCE, basis);
         judged.noiseWarning()
                 .map(each -> new Warning(WarningKind.UNJUDGED_LIMIT, each))
                 .ifPresent(warnings::add);
         boolean faultless = first.faults().isEmpty() && second.faults().isEmpty();
-        DiffOutcome outcome = judged.outcome()
-                .with(
-                        a.worst(),
-                        b.worst(),
-                        faultless ? null : new SteadyChanges(first, second, Regressions.USUAL_TOLERANCE).changes());
+        List<JudgedChange> steady = faultless || !judged.isConclusive()
+                ? null
+                : new SteadyChanges(first, second, Regressions.USUAL_TOLERANCE).changes();
+        DiffOutcome outcome = judged.outcome().with(a.worst(), b.worst(), steady);
         diff = new Diff(
                 Diff.FORMAT,
                 a.told(),
@@ -149,9 +164,18 @@ public final class RunDiff {
 
     /** Two results that were read from files. */
     public static RunDiff ofFiles(String labelA, RunResult a, String labelB, RunResult b) {
-        return a.scenario().path().equals(b.scenario().path()) && !yamlOf(a).equals(yamlOf(b))
-                ? ofVersions(labelA, a, labelB, b)
-                : new RunDiff(ComparedSide.ofFile(labelA, a), ComparedSide.ofFile(labelB, b), null);
+        return ofFiles(labelA, a, labelB, b, new StatedRuns());
+    }
+
+    /** Compares two results on a basis. Paired runs take their place. */
+    public static RunDiff ofFiles(String labelA, RunResult a, String labelB, RunResult b, ComparisonBasis basis) {
+        RunResult first = basis instanceof PairedRuns runs ? runs.a() : a;
+        RunResult second = basis instanceof PairedRuns runs ? runs.b() : b;
+        if (a.scenario().path().equals(b.scenario().path()) && !yamlOf(a).equals(yamlOf(b))) {
+            first = Reproduction.withPipedScenario(first);
+            second = Reproduction.withPipedScenario(second);
+        }
+        return new RunDiff(ComparedSide.ofFile(labelA, first), ComparedSide.ofFile(labelB, second), null, basis);
     }
 
     /** Compares the results of two versions of a scenario. No file holds both, so each command contains its text. */
@@ -159,7 +183,8 @@ public final class RunDiff {
         return new RunDiff(
                 ComparedSide.ofFile(labelA, Reproduction.withPipedScenario(a)),
                 ComparedSide.ofFile(labelB, Reproduction.withPipedScenario(b)),
-                null);
+                null,
+                new StatedRuns());
     }
 
     private static String yamlOf(RunResult result) {
@@ -176,7 +201,42 @@ public final class RunDiff {
     public static RunDiff of(
             SeededScenario a, SeededScenario b, int repeat, Options options, int threads, DoubleConsumer progress)
             throws InterruptedException {
-        return of(a, b, replication -> b, "", repeat, options, threads, progress);
+        boolean same = !a.scenario.oneRun() && !b.scenario.oneRun() && PairedSeeds.areEqual(a.scenario, b.scenario);
+        ComparisonBasis basis = same ? new SameScenario() : new StatedRuns();
+        return of(a, b, _ -> b, "", repeat, basis, options, threads, progress);
+    }
+
+    /** Runs two different scenarios with the same 20 seeds, as far as the larger of their budgets allows. The seed of a governs. */
+    public static RunDiff ofPairs(
+            SeededScenario a, SeededScenario b, Options options, int threads, DoubleConsumer progress)
+            throws InterruptedException {
+        long budget = Math.max(SeedTest.budget(a.scenario), SeedTest.budget(b.scenario));
+        PairedSeeds seeds = new PairedSeeds(_ -> a.scenario, _ -> b.scenario, a.seed, budget, options);
+        FirstPair zero = FirstPair.of(a, b, options, (side, how) -> seeds.simulate(side.scenario, 0, how));
+        seeds.start(zero.a, zero.b);
+        PairedRuns runs = seeds.run(zero.a.result(), zero.b.result(), Parallel.on(threads), progress);
+        return new RunDiff(
+                a.side(seeds.keptA(), zero.fatesA, r -> seeds.simulate(a.scenario, r, options), ""),
+                b.side(seeds.keptB(), zero.fatesB, r -> seeds.simulate(b.scenario, r, options), ""),
+                zero.difference,
+                runs);
+    }
+
+    /** The first runs of two scenarios, with the outcomes of their transactions and the first event that differs. */
+    private record FirstPair(
+            Trial a, Trial b, TransactionOutcomes fatesA, TransactionOutcomes fatesB, Difference difference) {
+        static FirstPair of(
+                SeededScenario a, SeededScenario b, Options options, BiFunction<SeededScenario, Options, Trial> run) {
+            Trial[] trials = new Trial[2];
+            TransactionOutcomes[] fates = {a.fates(), b.fates()};
+            Verification both = Verification.of(
+                    listener ->
+                            trials[0] = run.apply(a, options.observing(fates[0]).listening(listener)),
+                    listener ->
+                            trials[1] = run.apply(b, options.observing(fates[1]).listening(listener)));
+            return new FirstPair(
+                    trials[0], trials[1], fates[0], fates[1], both.difference().orElse(null));
+        }
     }
 
     /** {@code second} gives b for each replication, and {@code flags} completes its {@code run} command. */
@@ -186,27 +246,28 @@ public final class RunDiff {
             IntFunction<SeededScenario> second,
             String flags,
             int repeat,
+            ComparisonBasis basis,
             Options options,
             int threads,
             DoubleConsumer progress)
             throws InterruptedException {
-        Trial[] zero = new Trial[2];
-        TransactionOutcomes[] fates = {a.fates(), b.fates()};
-        Verification both = Verification.of(
-                listener ->
-                        zero[0] = a.trial(0, repeat, options.observing(fates[0]).listening(listener)),
-                listener ->
-                        zero[1] = b.trial(0, repeat, options.observing(fates[1]).listening(listener)));
+        FirstPair zero = FirstPair.of(a, b, options, (side, how) -> side.trial(0, repeat, how));
         List<Repetition.Kept> others = Parallel.map(
                 2 * (repeat - 1),
                 threads,
                 i -> Repetition.Kept.of(
                         1 + i / 2, (i % 2 == 0 ? a : second.apply(1 + i / 2)).trial(1 + i / 2, repeat, options)),
                 progress);
+        List<Repetition.Kept> keptA = new ArrayList<>(List.of(Repetition.Kept.of(0, zero.a)));
+        List<Repetition.Kept> keptB = new ArrayList<>(List.of(Repetition.Kept.of(0, zero.b)));
+        for (int i = 0; i < others.size(); i++) {
+            (i % 2 == 0 ? keptA : keptB).add(others.get(i));
+        }
         return new RunDiff(
-                a.side(zero[0], others, 0, fates[0], r -> a.trial(r, repeat, options), ""),
-                b.side(zero[1], others, 1, fates[1], r -> second.apply(r).trial(r, repeat, options), flags),
-                both.difference().orElse(null));
+                a.side(keptA, zero.fatesA, r -> a.trial(r, repeat, options), ""),
+                b.side(keptB, zero.fatesB, r -> second.apply(r).trial(r, repeat, options), flags),
+                zero.difference,
+                basis);
     }
 
     /** One scenario, and the same without some of its faults. */
@@ -225,6 +286,7 @@ public final class RunDiff {
                 r -> whole.control(without, r),
                 flags,
                 repeat,
+                new StatedRuns(),
                 options,
                 threads,
                 progress);
@@ -255,17 +317,7 @@ public final class RunDiff {
 
         /** Only the first replication keeps its result, so {@code again} repeats a worse one. */
         private ComparedSide side(
-                Trial zero,
-                List<Repetition.Kept> others,
-                int parity,
-                TransactionOutcomes fates,
-                IntFunction<Trial> again,
-                String flags) {
-            List<Repetition.Kept> all = new ArrayList<>();
-            all.add(Repetition.Kept.of(0, zero));
-            for (int i = parity; i < others.size(); i += 2) {
-                all.add(others.get(i));
-            }
+                List<Repetition.Kept> all, TransactionOutcomes fates, IntFunction<Trial> again, String flags) {
             List<Map<String, Double>> scalars =
                     all.stream().map(Repetition.Kept::scalars).toList();
             int worst = 0;
@@ -274,7 +326,7 @@ public final class RunDiff {
                     worst = r;
                 }
             }
-            RunResult result = (worst == 0 ? zero : again.apply(worst)).result();
+            RunResult result = (worst == 0 ? all.getFirst().first() : again.apply(worst)).result();
             boolean passes = all.get(worst).summary().severity() == 0;
             RunAccount account = Summarizer.accountOf(passes ? result : CauseReplay.test(result, scenario))
                     .withCommand(command(all.get(worst).seed()) + flags);
@@ -503,6 +555,11 @@ public final class RunDiff {
                     run.workloads(),
                     run.states(),
                     List.of("The requests, the cause and the steady periods are those of run 1 of " + count + "."));
+        }
+
+        /** Returns true for a result file of one simulated run. */
+        boolean isOneStoredRun() {
+            return fates == null && scalars.size() == 1 && result.run().measured() == null;
         }
 
         Diff.Side told() {
