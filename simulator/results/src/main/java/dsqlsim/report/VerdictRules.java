@@ -249,10 +249,8 @@ public final class VerdictRules {
     public static Ruling ruling(RunResult result, List<Requirement> requirements) {
         Verdict verdict = verdict(result);
         for (Requirement each : requirements) {
-            if (!each.isMet()) {
-                verdict = Verdict.MISSED;
-            } else if (each.judgesSystem()) {
-                verdict = worst(verdict, Verdict.MET);
+            if (!each.isMet() || each.judgesSystem()) {
+                verdict = worst(verdict, each.verdict());
             }
         }
         return new Ruling(result.run().architecture(), PassStatus.of(verdict), isViolated(result), List.of());
