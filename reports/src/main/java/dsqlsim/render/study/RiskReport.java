@@ -208,7 +208,9 @@ public final class RiskReport {
     }
 
     private String runs() {
-        return ran.isEmpty() ? "0" : Figures.count(ran.get(0).runs());
+        int least = ran.stream().mapToInt(RiskOfDesign::runs).min().orElse(0);
+        int most = ran.stream().mapToInt(RiskOfDesign::runs).max().orElse(0);
+        return Figures.count(least) + (most == least ? "" : " to " + Figures.count(most));
     }
 
     private static String longer(LongerAway away) {

@@ -252,7 +252,7 @@ public record RiskResult(
      * @param parts the downtime by recovery phase, the largest first
      * @param changes single settings that reduce the downtime, the most effective first
      * @param rates the same figures for other failure rates
-     * @param runs the number of runs behind the figures
+     * @param runs the number of runs behind the figures, including those that judged an objective
      * @param error why there are no figures; left out if there are
      * @param availability annual availability by time, 0 to 1; derived from {@code minutesAway}
      * @param objectives the scenario's objectives, each against the worst single failure of its type

@@ -303,9 +303,9 @@ public final class DesignRisk {
 
     // ---- figures
 
-    /** How many runs there were. */
+    /** Returns the number of runs behind the annual figures. */
     public int runs() {
-        return kinds.stream().mapToInt(each -> each.observed.size()).sum();
+        return kinds.stream().mapToInt(each -> each.runs().size()).sum();
     }
 
     /** Returns the stratified runs, from which {@link RiskFindings} reads the worst cases and the gaps. */
@@ -317,6 +317,7 @@ public final class DesignRisk {
                 settled,
                 effort.settledSeconds,
                 this::testedCause,
+                this::kindOf,
                 (episode, key) -> observed(
                         new PlannedRun(
                                 kindOf(episode.failures().get(0).hazard(), episode.length() > settled), episode, key),
@@ -414,7 +415,7 @@ public final class DesignRisk {
         double all = strata.stream().mapToDouble(DesignRisk::seconds).sum();
         List<EpisodeKind> most = new ArrayList<>();
         for (int i = 0; i < strata.size(); i++) {
-            if (!strata.get(i).samples().isEmpty() && seconds(strata.get(i)) > WORTH_A_RUN * all) {
+            if (!kinds.get(i).observed.isEmpty() && seconds(strata.get(i)) > WORTH_A_RUN * all) {
                 most.add(kinds.get(i));
             }
         }
@@ -474,12 +475,13 @@ public final class DesignRisk {
     public Map<String, Double> parts() {
         return minutes((kind, stratum) -> {
             Map<String, Double> seconds = new LinkedHashMap<>();
+            List<Observed> runs = kind.runs();
             for (int i = 0; i < stratum.samples().size(); i++) {
                 double away = stratum.samples().get(i)[EpisodeFigures.AWAY]
                         / stratum.samples().size();
                 if (away > 0) {
-                    Observed run = kind.observed.get(i);
-                    run.recovery()
+                    runs.get(i)
+                            .recovery()
                             .shares(away * stratum.samples().size())
                             .forEach((part, share) -> seconds.merge(part, share * away, Double::sum));
                 }

@@ -5,6 +5,7 @@ import dsqlsim.risk.EpisodeOutcome.TimesAway;
 import dsqlsim.risk.StratifiedSums.Stratum;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Episodes with failures of the same sources: of one source, short ones or long ones, or of two that meet. */
 final class EpisodeKind {
@@ -19,6 +20,9 @@ final class EpisodeKind {
     private final boolean lasting;
     private final long key;
     final List<Observed> observed = new ArrayList<>();
+    /** The further runs of a single failure that judged its objective. */
+    List<Observed> judged = List.of();
+
     private List<Episode> sample;
     private Episodes sampledFrom;
 
@@ -48,6 +52,11 @@ final class EpisodeKind {
 
     boolean single() {
         return other == NONE;
+    }
+
+    /** Returns all runs that count towards the annual figures. */
+    List<Observed> runs() {
+        return Stream.concat(observed.stream(), judged.stream()).toList();
     }
 
     long key(int run) {
@@ -118,12 +127,14 @@ final class EpisodeKind {
             worst.add(single() ? yearly[i] / weight : 1.0 / DRAWN, new TimesAway(seconds, seconds, seconds));
         }
         List<double[]> samples = new ArrayList<>();
-        double[] failed = new double[observed.size()];
+        List<Observed> runs = runs();
+        double[] failed = new double[runs.size()];
         for (int i = 0; i < failed.length; i++) {
-            Observed each = observed.get(i);
+            Observed each = runs.get(i);
             EpisodeFigures figures = new EpisodeFigures(longerThan);
-            if (single() && lasting) {
+            if (single() && (lasting || i >= observed.size())) {
                 ofAllLengths(figures, each, yearly, lengths);
+                failed[i] = seconds(episodes, settled) / weight;
             } else {
                 List<Episode> all = single() ? List.of(each.episode()) : each.like(drawn);
                 for (Episode like : all) {
@@ -152,7 +163,8 @@ final class EpisodeKind {
                 worst.values[f] = Math.max(worst.values[f], each[f]);
             }
         }
-        return new Stratum(weight, samples, worst.values, null);
+        // Most of the possible harm of a short failure follows its repair, which the runs of an objective can lack.
+        return new Stratum(weight, samples, worst.values, null, lasting ? runs.size() : observed.size());
     }
 
     /**
@@ -195,7 +207,7 @@ final class EpisodeKind {
         for (int k = 0; k < lengths.length; k++) {
             if (yearly[k] > 0) {
                 figures.add(yearly[k] / weight, observed.awayIfLasting(lengths[k]));
-                figures.lose(yearly[k] / weight, observed.ifLasting(lengths[k]).destroyedIn(lengths[k]));
+                figures.lose(yearly[k] / weight, observed.destroyedIfLasting(lengths[k]));
             }
         }
     }

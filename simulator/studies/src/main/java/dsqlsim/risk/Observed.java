@@ -4,6 +4,7 @@ import dsqlsim.risk.DesignRisk.FailingSystem;
 import dsqlsim.risk.EpisodeOutcome.TimesAway;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An episode and the runs that measured it. A run that ends a failure while a recovery is in progress cannot stand for longer failures,
@@ -13,8 +14,24 @@ import java.util.Optional;
  * @param outcome the run with shortened stretches
  * @param unrepaired for a single failure, a run in which it lasts until no recovery step is pending; null if {@code outcome} suffices
  * @param lengthened true if stretches of {@code outcome} were fitted to the recoveries of this episode
+ * @param repaired another episode of the same source, which shows the effect of a repair; null unless no run of this one has a repair
  */
-record Observed(Episode episode, EpisodeOutcome outcome, EpisodeOutcome unrepaired, boolean lengthened) {
+record Observed(
+        Episode episode,
+        EpisodeOutcome outcome,
+        EpisodeOutcome unrepaired,
+        boolean lengthened,
+        @Nullable Observed repaired) {
+
+    /** Creates an episode whose {@code outcome} includes its repair. */
+    Observed(Episode episode, EpisodeOutcome outcome, EpisodeOutcome unrepaired, boolean lengthened) {
+        this(episode, outcome, unrepaired, lengthened, null);
+    }
+
+    /** Returns a run without a repair, completed by what the repair did in another episode. */
+    static Observed withRepairOf(Observed repaired, EpisodeOutcome unrepaired) {
+        return new Observed(unrepaired.run(), unrepaired, unrepaired, false, repaired);
+    }
 
     /**
      * Completes every recovery that the shortening of {@code outcome} interrupted.
@@ -97,6 +114,15 @@ record Observed(Episode episode, EpisodeOutcome outcome, EpisodeOutcome unrepair
         return seconds >= recoverySeconds() ? unrepaired : outcome;
     }
 
+    /** Returns the commits that are lost or overwritten if a single failure lasts this many seconds. */
+    long destroyedIfLasting(double seconds) {
+        // A repair before the recovery can save commits. Diverging writes need the longer run of an episode.
+        boolean needsRepair = repaired != null && (seconds < recoverySeconds() || repaired.outcome.diverges());
+        return needsRepair
+                ? repaired.destroyedIfLasting(seconds)
+                : ifLasting(seconds).destroyedIn(seconds);
+    }
+
     /** Returns the run that shows the phases of the whole recovery. */
     EpisodeOutcome recovery() {
         return Double.isFinite(recoverySeconds()) ? unrepaired : outcome;
@@ -114,6 +140,9 @@ record Observed(Episode episode, EpisodeOutcome outcome, EpisodeOutcome unrepair
     TimesAway awayIfLasting(double seconds) {
         EpisodeOutcome run = ifLasting(seconds);
         TimesAway away = run.in(new double[] {0, run.run().length()}, new double[] {0, seconds});
+        if (repaired != null) {
+            return away.and(repaired.ifLasting(seconds).afterRepair());
+        }
         if (seconds >= recoverySeconds() || Double.isInfinite(recoverySeconds())) {
             return away;
         }

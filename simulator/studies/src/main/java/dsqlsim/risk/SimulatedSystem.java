@@ -13,6 +13,7 @@ import dsqlsim.random.Randomness;
 import dsqlsim.refit.OperatorPolicy;
 import dsqlsim.refit.Port;
 import dsqlsim.report.FailureHarm;
+import dsqlsim.report.FailureHarm.OutageEnd;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Outages;
 import dsqlsim.report.RpoExposure;
@@ -202,7 +203,9 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
     /** Returns the time by which the last users have left an outage that is still open; 0 without a traffic switch. */
     private static double usersMovedSeconds(FailureOutcome outcome) {
         Trial trial = outcome.last().trial();
-        boolean open = trial.away().stream().anyMatch(each -> Double.isInfinite(each.to()));
+        // The first users who have moved are served, which can look like a recovery in the last seconds of a run.
+        double late = outcome.result().run().simulated() - DEGRADATION_GAP_SECONDS;
+        boolean open = trial.away().stream().anyMatch(each -> each.to() > late);
         return trial.pending().stream()
                 .filter(each -> open && each.kind() == DeadlineKind.TRAFFIC_SWITCH && !each.threatens())
                 .mapToDouble(each -> each.dueNanos() / NANOS)
@@ -235,10 +238,18 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
             return JudgedFailure.HARMLESS;
         }
         double begin = begin(key);
-        Scenario struck = struck(Episode.of(hazard, Double.POSITIVE_INFINITY), begin, begin + WATCHED_SECONDS);
+        Episode unrepaired = Episode.of(hazard, Double.POSITIVE_INFINITY);
+        Scenario struck = struck(unrepaired, begin, begin + WATCHED_SECONDS);
         Options options = FailureRun.checkedIfUnsafe(struck);
-        return JudgedFailure.of(
-                CaseRunner.simulate(struck, key & Long.MAX_VALUE, options, atDepth(request)), request.fidelity());
+        FailureOutcome made = CaseRunner.simulate(struck, key & Long.MAX_VALUE, options, atDepth(request));
+        double end = made.result().run().simulated();
+        EpisodeOutcome course = outcome(unrepaired.until(end - begin), begin, end, made);
+        if (made.harm().end() == OutageEnd.OPEN || course.lasting() != null) {
+            // A verdict can be known before the outage ends. Only a longer run shows whether it needs the repair.
+            RunRequest following = RunRequest.recovery(model).in(request.fidelity());
+            course = simulate(new EpisodeRun(unrepaired, WATCHED_SECONDS, key, false), following).outcome;
+        }
+        return JudgedFailure.of(made, request.fidelity(), course);
     }
 
     private Scenario struck(Episode episode, double begin, double end) {

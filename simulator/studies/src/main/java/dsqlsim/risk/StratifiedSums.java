@@ -25,6 +25,8 @@ final class StratifiedSums {
         private final List<double[]> samples;
         private final double[] worst;
         private final double[] guess;
+        /** The number of samples that could have shown the worst outcome. */
+        private final int completeSamples;
 
         /**
          * With all that is known of it.
@@ -35,6 +37,11 @@ final class StratifiedSums {
          * @param guess the figures that count where there is no sample
          */
         Stratum(double weight, List<double[]> samples, double[] worst, double[] guess) {
+            this(weight, samples, worst, guess, samples.size());
+        }
+
+        Stratum(double weight, List<double[]> samples, double[] worst, double[] guess, int completeSamples) {
+            this.completeSamples = Math.max(1, completeSamples);
             this.weight = weight;
             this.samples = samples;
             this.worst = worst;
@@ -118,7 +125,7 @@ final class StratifiedSums {
                 // Nothing is known of how a single sample varies, and nothing at all without one.
                 high[f][draw] += down + (count == 0 ? up : count == 1 ? alone * up : 0);
                 low[f][draw] += count == 0 ? 0 : count == 1 ? alone * down : down;
-                worse[f] = count == 0 ? worse[f] : Math.max(worse[f], up / count);
+                worse[f] = count == 0 ? worse[f] : Math.max(worse[f], up / stratum.completeSamples);
                 perSample[f][s] = count == 0 ? 0 : down / count;
             }
         }
