@@ -2,6 +2,7 @@ package dsqlsim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dsqlsim.cli.Terminal.Progress;
 import dsqlsim.report.BaselineAnswer.BaselineVerdict;
 import dsqlsim.report.BaselineOutcome;
 import dsqlsim.report.ResultJson;
@@ -12,6 +13,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -213,6 +215,18 @@ class PairedBaselineTest {
         run("run @b.yaml --baseline @a.json --threads 3 --json @three.json");
 
         assertThat(folder.resolve("one.json")).hasSameTextualContentAs(folder.resolve("three.json"));
+    }
+
+    @Test
+    void aTerminalCountsTheSeeds() {
+        StringWriter line = new StringWriter();
+        AtomicLong nanos = new AtomicLong();
+        Progress progress = new Progress(new PrintWriter(line), "paired seeds", nanos::get, true).counting(20);
+
+        nanos.set(1_000_000_000);
+        progress.accept(7.5 / 20);
+
+        assertThat(line.toString()).contains("paired seeds: 7 of 20");
     }
 
     /** Writes both scenarios, and stores a result of the first. */
