@@ -23,6 +23,8 @@ import dsqlsim.report.RunAccount;
 import dsqlsim.report.RunStatus;
 import dsqlsim.report.StudySummary;
 import dsqlsim.text.Figures;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricName;
 import dsqlsim.words.Tone;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,7 +47,7 @@ public final class DiffReport {
     private static final Pattern MIXED = Pattern.compile("(availability|[^( ]*\\.(p\\d|mean|max)).*");
 
     private static final List<String> SERVICE = List.of("rto", "throughput");
-    private static final Pattern ABORT_COUNT = Pattern.compile("(aborted\\.|aborts-on).*");
+    private static final List<MetricName> ABORT_COUNTS = List.of(MetricName.ABORTED_OCC, MetricName.ABORTED_DEADLOCK, MetricName.ABORTS_ON);
 
     private final Diff diff;
     private final DiffOutcome outcome;
@@ -149,7 +151,7 @@ public final class DiffReport {
                 .filter(each -> each.decisive() && (SERVICE.contains(each.name()) || each.equals(outcome.downtime())))
                 .map(JudgedChange::change)
                 .toList();
-        judged.removeIf(each -> ABORT_COUNT.matcher(each.name()).matches()
+        judged.removeIf(each -> MetricKey.parse(each.name()).filter(key -> ABORT_COUNTS.contains(key.name())).isPresent()
                 && ofService.stream().anyMatch(kind -> kind != each.change()));
         return judged;
     }

@@ -5,7 +5,6 @@ import dsqlsim.diff.ComparisonBasis.SameScenario;
 import dsqlsim.diff.ComparisonBasis.StatedRuns;
 import dsqlsim.metric.Metric;
 import dsqlsim.metric.Metric.Better;
-import dsqlsim.metric.Metric.Topic;
 import dsqlsim.metric.MetricCatalog;
 import dsqlsim.metric.ReplicationScalars;
 import dsqlsim.render.summary.Summarizer;
@@ -29,6 +28,9 @@ import dsqlsim.significance.PoolBacklog;
 import dsqlsim.significance.Significance;
 import dsqlsim.significance.SteadyChanges;
 import dsqlsim.significance.SummedDowntime;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricKind;
+import dsqlsim.vocabulary.MetricName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -174,7 +176,7 @@ public final class Regressions {
         for (Map<String, Double> stored : result.metricsByReplication()) {
             Map<String, Double> run = new LinkedHashMap<>(summary.runs() == 1 ? summary.addedTo(stored) : stored);
             run.entrySet()
-                    .removeIf(each -> each.getValue() == null && !each.getKey().matches("(endpoint-)?rto.*|catch-up"));
+                    .removeIf(each -> each.getValue() == null && !canBeEndless(each.getKey()));
             result.replications().scalars().stream()
                     .filter(each -> each.unit() != null && each.never() == 0 && stored.get(each.name()) == null)
                     .forEach(each -> run.remove(each.name()));
@@ -203,6 +205,10 @@ public final class Regressions {
             runs.add(named);
         }
         return new SampledRuns(ReplicationScalars.of(runs), summary, result);
+    }
+
+    private static boolean canBeEndless(String metric) {
+        return MetricKey.parse(metric).map(MetricKey::name).filter(List.of(MetricName.RTO, MetricName.ENDPOINT_RTO, MetricName.CATCH_UP)::contains).isPresent();
     }
 
     /** Returns the later name of a metric. */
@@ -234,15 +240,15 @@ public final class Regressions {
         if (directed) {
             compared++;
         }
-        directed &= !name.startsWith(COMMIT_WAIT) || reachesClients(name) || reachesClients(COMMIT_WAIT + "mean");
+        directed &= metric.key().name() != MetricName.COMMIT_WAIT || reachesClients(name) || reachesClients(COMMIT_WAIT + "mean");
         boolean byChance = backlog.explains(name);
         int trend =
                 byChance || followsLength(metric) || (name.equals("cost") && dependsOnSize()) ? 0 : test.trend(name);
         boolean open = a.isOpen(name) || b.isOpen(name);
         double slack = List.of("s", "share").contains(metric.unit().symbol()) ? 0.001 : 1;
-        double tolerated = metric.topic() == Topic.LOSS ? 0 : Math.max(slack, tolerance * Math.abs(a.mean(name)));
+        double tolerated = metric.key().kind() == MetricKind.DATA_LOSS ? 0 : Math.max(slack, tolerance * Math.abs(a.mean(name)));
         // An endpoint that stays down does no harm if its clients have left.
-        boolean unrecovered = a.isOpen(name) != b.isOpen(name) && !metric.name().equals("endpoint-rto");
+        boolean unrecovered = a.isOpen(name) != b.isOpen(name) && metric.key().name() != MetricName.ENDPOINT_RTO;
         boolean large = (unrecovered && trend != 0) || trend * (b.mean(name) - a.mean(name)) > tolerated;
         if (directed && Math.abs(b.mean(name) - a.mean(name)) > tolerated && (byChance || test.isTooNoisy(name))) {
             noisy.add(name);
@@ -258,8 +264,7 @@ public final class Regressions {
         return test.a().isOpen("rto")
                 && test.b().isOpen("rto")
                 && before.run().simulated() != now.run().simulated()
-                && metric.topic() != Topic.LOSS
-                && metric.topic() != Topic.RECOVERY;
+                && metric.key().kind() != MetricKind.DATA_LOSS && metric.key().name() != MetricName.RTO;
     }
 
     /** Returns true if the commit latency shows half of a change in the commit wait. A faster journal only starts that wait earlier. */
