@@ -8,6 +8,7 @@ import dsqlsim.render.summary.Summary;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
+import dsqlsim.report.LimitResult;
 import dsqlsim.report.Requirement;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
@@ -49,6 +50,9 @@ public final class JUnitReport {
         List<JUnitCase> cases = new ArrayList<>();
         result.expectations().forEach(expectation -> cases.add(of(result, expectation)));
         result.faults().forEach(fault -> cases.addAll(of(result, fault)));
+        result.limits().stream()
+                .filter(limit -> limit.isOfAbsentFault(result.faults()))
+                .forEach(limit -> cases.add(ofAbsentFault(result, limit)));
         result.safety().stream()
                 .filter(check -> check.verdict() != SafetyVerdict.NOT_PROMISED || VerdictRules.isFailure(check))
                 .forEach(check -> cases.add(of(check)));
@@ -139,6 +143,17 @@ public final class JUnitReport {
                     seeds(result, fault, LimitForm.RPO) + loss));
         }
         return cases;
+    }
+
+    /** The fault can have occurred in other runs, which then decide the verdict. */
+    private static JUnitCase ofAbsentFault(RunResult result, LimitResult half) {
+        String name = half.limit().kind() + " of " + half.limit().subject() + " at most "
+                + Figures.duration(half.bound());
+        String message = (half.verdict() == Verdict.UNKNOWN ? "Not verified. " : "")
+                + (half.verdict() == Verdict.MISSED ? "Another seed misses it. " : "")
+                + "The fault did not occur with seed " + result.run().seed() + ".";
+        Ending ending = half.verdict() == Verdict.MET ? Ending.PASSED : Ending.FAILED;
+        return new JUnitCase("objectives", name, ending, message, "");
     }
 
     /** Returns the sentences that precede the story of a run whose pass further seeds reversed; otherwise empty. */

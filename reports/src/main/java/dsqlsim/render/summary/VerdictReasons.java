@@ -50,6 +50,7 @@ public final class VerdictReasons {
         reasons.addAll(figures.failedObjectives(false));
         result.limits().stream()
                 .filter(each -> each.isOfAbsentFault(result.faults()) && each.verdict() == Verdict.UNKNOWN)
+                .filter(_ -> result.replications().count() <= 1) // Another run can have had the fault.
                 .map(each -> "Objective not verified: the fault " + each.limit().subject() + " did not occur.")
                 .distinct()
                 .forEach(reasons::add);

@@ -45,6 +45,11 @@ public record LimitEvidence(
                 Stream.concat(caveats.stream(), further.stream()).toList());
     }
 
+    /** Returns true if the run shows nothing about the limit. */
+    public boolean isUnobserved() {
+        return range == null && caveats.isEmpty();
+    }
+
     public Verdict verdict() {
         return VerdictRules.judge(this).verdict();
     }

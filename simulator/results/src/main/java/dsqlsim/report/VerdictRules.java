@@ -181,6 +181,30 @@ public final class VerdictRules {
                 : worst(worst(faults, VerdictRules::rtoVerdict), worst(faults, VerdictRules::rpoVerdict));
     }
 
+    /** Does the same for a result, together with the objectives of the faults that its first run never injected. */
+    public static Verdict objectives(RunResult result) {
+        return worst(objectives(result.faults(), result.workloads()), ofAbsentFaults(result.limits(), result.faults()));
+    }
+
+    /** By the id of each fault that a run never injected, the verdicts on its objective. */
+    public static Map<String, ObjectiveResult> absentObjectives(List<LimitResult> limits, List<FaultResult> faults) {
+        Map<String, ObjectiveResult> all = new LinkedHashMap<>();
+        for (LimitResult each : limits) {
+            if (each.isOfAbsentFault(faults)) {
+                ObjectiveResult known =
+                        all.getOrDefault(each.limit().subject(), ObjectiveResult.stated(null, null, null, null));
+                boolean rto = each.limit().kind() == LimitForm.RTO;
+                all.put(
+                        each.limit().subject(),
+                        withVerdicts(
+                                known,
+                                rto ? each.verdict() : known.rtoVerdict(),
+                                rto ? known.rpoVerdict() : each.verdict()));
+            }
+        }
+        return all;
+    }
+
     static boolean hasUncoveredHarm(List<FaultResult> faults, List<WorkloadResult> workloads) {
         return faults.stream().anyMatch(each -> each.unjudged() != null)
                 || workloads.stream()

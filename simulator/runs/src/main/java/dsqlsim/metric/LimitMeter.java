@@ -91,7 +91,10 @@ public record LimitMeter(Measures measures) {
             return LimitEvidence.of(limit, Objects.requireNonNullElse(figure.value(), range.most()), range);
         }
         LimitEvidence evidence = LimitEvidence.of(limit, figure.value(), range).worded(figure.found(), figure.doubt());
-        if (compared == Verdict.MISSED || figure.doubt() == ExpectationDoubt.NO_RECOVERY) {
+        // The words of an open outage give a lower bound. They do not explain an unknown verdict if that bound is a miss.
+        boolean explained = figure.doubt() == ExpectationDoubt.NO_RECOVERY
+                && (figure.range() == null || limit.holds(figure.range().least()));
+        if (compared == Verdict.MISSED || explained) {
             return evidence;
         }
         JudgedDowntime open = recoveries.stream()
@@ -100,7 +103,8 @@ public record LimitMeter(Measures measures) {
                 .orElseThrow();
         return figure.value() == null
                 ? evidence.worded(Optional.ofNullable(open.unknown()).orElse(figure.found()), open.doubt())
-                : evidence.with(List.of(new Caveat(CaveatEffect.NO_VERDICT, open.unknown(), open.doubt())));
+                : evidence.worded(null, null)
+                        .with(List.of(new Caveat(CaveatEffect.NO_VERDICT, open.unknown(), open.doubt())));
     }
 
     /** Returns the evidence of a figure that is only known to lie in a range. */

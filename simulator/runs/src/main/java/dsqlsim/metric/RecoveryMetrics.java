@@ -165,10 +165,11 @@ final class RecoveryMetrics {
         List<JudgedDowntime> all = new ArrayList<>();
         for (int fault : part.faults()) {
             FaultRecovery judged = recovery(part, fault).against(limitNanos, asked(part, ofClients));
-            // New connections alone have no objective, so they keep their measured range.
-            if (!judged.clients().isEmpty() && !"connect".equals(part.argument(1))) {
+            if (!judged.clients().isEmpty()) {
+                // Damaged data does not keep a client from connecting.
+                boolean ofConnections = "connect".equals(part.argument(1));
                 all.add(new JudgedDowntime(
-                        judged.range(part.recorder.audit.loss(fault)),
+                        ofConnections ? judged.range() : judged.range(part.recorder.audit.loss(fault)),
                         judged.unknown(),
                         judged.questions().expectationDoubt()));
             }

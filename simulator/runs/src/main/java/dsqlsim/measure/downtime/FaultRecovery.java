@@ -97,14 +97,28 @@ public record FaultRecovery(
     /** Judges the same outages of some series against another limit. The series take the place of {@link #clients}. No figure changes. */
     public FaultRecovery against(long limitNanos, Predicate<SeriesId> asked) {
         FaultEntry limit = entry().withRto(limitNanos);
-        // An endpoint that no client used during the fault says nothing about it.
-        List<SeriesDowntime> judged = judge(examined, asked, limit).stream()
-                .filter(each -> each.series().ofClients() || each.hasOutage() || each.met())
-                .toList();
-        List<SeriesDowntime> ofClients =
-                judged.stream().filter(each -> each.series().ofClients()).toList();
-        return new FaultRecovery(run, fault, judged, lazyTimes, new UnprovenOutages(run, fault, limit).find(ofClients), examined, null)
-                .withReading(shorter, limitNanos);
+        List<SeriesDowntime> judged = judge(examined, asked, limit);
+        Optional<DowntimeDoubt> further = hasTransactions(judged)
+                ? new UnprovenOutages(run, fault, limit).find(judged)
+                : doubtOfTransactions(limit, judged.stream().anyMatch(SeriesDowntime::hasOutage));
+        return new FaultRecovery(run, fault, judged, lazyTimes, further, examined, null).withReading(hasTransactions(judged) ? shorter : null, limitNanos);
+    }
+
+    private static boolean hasTransactions(List<SeriesDowntime> series) {
+        return series.stream().anyMatch(each -> each.series().carriesTransactions());
+    }
+
+    /** Only transactions show whether a run was long enough, so a limit on endpoints or connections takes that doubt from them. */
+    private Optional<DowntimeDoubt> doubtOfTransactions(FaultEntry limit, boolean hadOutage) {
+        Stream<SeriesDowntime> early = judge(examined, SeriesId::carriesTransactions, limit).stream()
+                .filter(SeriesDowntime::endedEarly);
+        // Every outage meets a limit as long as the run, so no miss of the clients hides a relapse.
+        Stream<SeriesDowntime> resuming =
+                judge(examined, SeriesId::carriesTransactions, limit.withRto(run.runEnd())).stream()
+                        .filter(each -> hadOutage && each.mayResume());
+        return Stream.concat(early, resuming)
+                .flatMap(each -> each.doubts().stream())
+                .findFirst();
     }
 
     /** Returns this recovery with a slightly shorter one as its other reading. A limit between the two is undecided. */
@@ -191,8 +205,9 @@ public record FaultRecovery(
                 .toList();
 
         // A pool's successful connections do not show that transactions would have been served.
-        boolean tested = clients.stream()
-                .anyMatch(each -> each.hasOutage() || (each.series().carriesTransactions() && each.met()));
+        boolean tested = clients.stream().anyMatch(SeriesDowntime::hasOutage)
+                || (hasTransactions(clients) ? clients : judge(examined, SeriesId::ofClients, entry()))
+                        .stream().anyMatch(each -> each.series().carriesTransactions() && each.met());
         return doubts.isEmpty() && !tested && !run.injectionsOf(fault).isEmpty()
                 ? List.of(new DowntimeDoubt(DoubtKind.NO_REQUEST, null, 0))
                 : doubts;

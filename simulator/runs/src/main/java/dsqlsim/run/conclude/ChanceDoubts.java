@@ -4,6 +4,7 @@ import dsqlsim.collect.Lazy;
 import dsqlsim.measure.ResultBuilder;
 import dsqlsim.metric.Measures;
 import dsqlsim.report.AbortSample;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Limit;
@@ -82,9 +83,11 @@ record ChanceDoubts(FinishedRun run, ResultBuilder builder, Measures measures) {
                 .mapToDouble(each -> longestSeconds(each, restOfSwitch(each)))
                 .reduce(0, Math::max);
         // An RTO that counts from the repair grows by as much as the whole outage does.
+        double outage = Outages.longest(fault).map(RecoveryTime::seconds).orElse(0.0);
+        // An undecided objective leaves the downtime as a lower bound, but an expectation is judged by the whole outage.
         double measured = fault.findings().rtoFrom() == null
-                ? fault.downtime().seconds()
-                : Outages.longest(fault).map(RecoveryTime::seconds).orElse(0.0);
+                ? Math.max(fault.downtime().seconds(), fault.downtime().is(ExtentKind.MEASURED) ? 0 : outage)
+                : outage;
         double error = longest - measured;
         String reason = "the recovery timers of '" + fault.id() + "' are random, and another seed can take "
                 + Figures.duration(

@@ -39,6 +39,7 @@ import dsqlsim.scenario.ScenarioInputs;
 import dsqlsim.scenario.UnusedSettings;
 import dsqlsim.txn.Deadline;
 import dsqlsim.vocabulary.Doubt;
+import dsqlsim.vocabulary.MetricKind;
 import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.vocabulary.Warning;
 import dsqlsim.vocabulary.WarningKind;
@@ -111,6 +112,9 @@ public final class ResultOfRun {
                 facts.stream().map(each -> doubted.addTo(each, role)).toList(), role);
         List<LimitEvidence> figures = scenario.expectations().stream()
                 .map(new LimitMeter(measures)::measure)
+                .map(each -> each.isUnobserved() && coversOnlyAbsentFaults(each.limit(), faults, role)
+                        ? harmless(each.limit())
+                        : each)
                 .toList();
         RunCaveatRules rules = new RunCaveatRules(of, faults, role, cost, figures);
         List<LimitEvidence> evidence =
@@ -197,16 +201,28 @@ public final class ResultOfRun {
         return size == WorkloadSpec.ConnectionsSpec.POOL_MAX ? null : (Integer) size;
     }
 
-    /** A fault that was never injected did no harm. A doubt withholds that pass, unless other runs of the series test the fault. */
+    /** Returns the evidence on the objectives of the faults that the run never injected. */
     private List<LimitEvidence> ofAbsentFaults(List<FaultResult> faults, RunRole role) {
-        // A study and a driver choose the faults of their runs.
-        if (role != RunRole.ALONE || of.isDriven()) {
-            return List.of();
-        }
         return scenario.limits().stream()
-                .filter(each -> each.id().isOfAbsentFault(faults))
-                .map(each -> LimitEvidence.of(each, 0.0, MeasuredRange.exactly(0)))
+                .filter(each -> !each.isExpectation() && coversOnlyAbsentFaults(each, faults, role))
+                .map(ResultOfRun::harmless)
                 .toList();
+    }
+
+    /** Returns true for a limit on the downtime or the data loss of faults, if the run injected none of them. */
+    private boolean coversOnlyAbsentFaults(Limit limit, List<FaultResult> faults, RunRole role) {
+        // A study and a driver choose the faults of their runs.
+        return role == RunRole.ALONE
+                && !of.isDriven()
+                && (limit.kind() == MetricKind.DOWNTIME || limit.kind() == MetricKind.DATA_LOSS)
+                && limit.limitsHarm()
+                && scenario.faults().stream().anyMatch(each -> limit.period().covers(each.id()))
+                && faults.stream().noneMatch(each -> limit.period().covers(each.id()));
+    }
+
+    /** A fault that was never injected did no harm. A doubt withholds that pass, unless other runs of the series test the fault. */
+    private static LimitEvidence harmless(Limit limit) {
+        return LimitEvidence.of(limit, 0.0, MeasuredRange.exactly(0));
     }
 
     /** Lists the objectives of the faults and the operations, those of the absent faults, and the expectations. */

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +64,7 @@ public final class Trial {
     /**
      * The judgements on what it met or missed.
      *
-     * @param faults the ids of all faults
+     * @param faults the ids of the run's faults, followed by those with an objective that it never injected
      * @param objectives one for each fault, null where there is none
      * @param limits all limits, including those of the faults that the run never injected
      */
@@ -81,11 +82,14 @@ public final class Trial {
                 List<FaultResult> faults,
                 List<SafetyResult> safety,
                 List<LimitResult> limits) {
+            Map<String, ObjectiveResult> absent = VerdictRules.absentObjectives(limits, faults);
             return new Judgements(
                     verdict,
                     expectations,
-                    faults.stream().map(FaultResult::id).toList(),
-                    faults.stream().map(FaultResult::objective).toList(),
+                    Stream.concat(faults.stream().map(FaultResult::id), absent.keySet().stream())
+                            .toList(),
+                    Stream.concat(faults.stream().map(FaultResult::objective), absent.values().stream())
+                            .toList(),
                     safety,
                     limits);
         }
