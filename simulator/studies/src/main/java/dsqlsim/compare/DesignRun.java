@@ -9,6 +9,7 @@ import dsqlsim.evidence.ShareTest.RunSample;
 import dsqlsim.refit.Port;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FailureHarm;
+import dsqlsim.report.FaultResult;
 import dsqlsim.report.ObservedOutages;
 import dsqlsim.report.RunAccount;
 import dsqlsim.report.RunAccount.RunEffect;
@@ -70,6 +71,12 @@ record DesignRun(
             return fit.architecture().equals(other.architecture());
         }
 
+        /** Returns true if a fault with an objective is not among those that occurred in a run. */
+        boolean lacksFault(List<FaultResult> occurred) {
+            return strike.scenario().limits().stream()
+                    .anyMatch(each -> each.id().isOfAbsentFault(occurred));
+        }
+
         Task inFull() {
             return new Task(fit, strike, request.whole());
         }
@@ -95,8 +102,10 @@ record DesignRun(
         Trial trial = run.trial();
         RunResult result = task.strike().in(trial.result());
         Map<String, Double> scalars = run.shortened() ? overPlannedDuration(run, scenario) : trial.scalars();
+        // A run without any of its judged faults meets their objectives, but tests nothing.
+        boolean spared = outcome.verdict() == null && task.lacksFault(result.faults());
         boolean affected = scenario.faults().isEmpty()
-                || trial.idle().size() < scenario.faults().size();
+                || (!spared && trial.idle().size() < scenario.faults().size());
         StrikeDetail detail = StrikeDetail.of(result, outcome, affected);
         return new DesignRun(
                 planned,
@@ -106,7 +115,7 @@ record DesignRun(
                 detail.harmOf(ObservedOutages.of(detail.faults())),
                 run.shortened() || !request.isFullSize(),
                 run.loadBeforeFault(),
-                outcome.sample(),
+                spared ? outcome.sample().asJudged() : outcome.sample(),
                 ComparedRun.account(task, outcome),
                 new TestedEffect(task, outcome, () -> CaseRunner.simulate(scenario, seed, options, request)),
                 result.expectations(),

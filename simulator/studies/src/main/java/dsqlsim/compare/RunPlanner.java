@@ -74,7 +74,7 @@ final class RunPlanner {
         return all.stream().filter(each -> each.task().isOf(fit)).toList();
     }
 
-    /** Returns the first run of each strike that an objective judges. */
+    /** Returns the first run of each strike that an objective judges. Its random faults may occur only with other seeds. */
     List<DesignRun> judged(List<DesignRun> all) {
         List<DesignRun> runs = own(all);
         if (runs.stream().anyMatch(DesignRun::failed)) {
@@ -82,7 +82,7 @@ final class RunPlanner {
         }
         return runs.stream()
                 .filter(each -> each.task().replication() == 0
-                        && each.detail().affected()
+                        && (each.detail().affected() || each.task().lacksFault(each.detail().faults()))
                         && each.sample().verdict() != null)
                 .toList();
     }

@@ -112,6 +112,12 @@ public final class ShareTest {
             return used > CLOSE_PART;
         }
 
+        /** Returns this run as one that counts, even if no objective applied to it. */
+        public RunSample asJudged() {
+            Verdict own = VerdictRules.worst(verdict, Verdict.MET);
+            return new RunSample(own, used, cause, decisive, typesVerified, unknown, needsFullSize);
+        }
+
         /** Returns this run as one that ends the test unless it passes. */
         public RunSample asDecisive() {
             return new RunSample(verdict, used, cause, true, typesVerified, unknown, needsFullSize);
