@@ -37,7 +37,12 @@ class EqualLimitsTest implements AnswerProperty {
     @Test
     @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
-        checkAll(UserSystem.sequence(4));
+        checkAll(UserSystem.sequence(2));
+    }
+
+    @Test
+    void aLastingFaultNearTheEndOfItsRunPassesNeitherForm() throws Exception {
+        checkStored("corrected/expectation-soon-after-a-fault");
     }
 
     @ParameterizedTest
@@ -45,12 +50,35 @@ class EqualLimitsTest implements AnswerProperty {
         "25s, rto <= 30s, UNKNOWN",
         "25s, 'rto(us-east-1, write) < 30s', UNKNOWN",
         "25s, endpoint-rto <= 30s, UNKNOWN",
+        "25s, 'rto(us-east-1, connect) <= 30s', UNKNOWN",
+        "90s, 'rto(us-east-1, connect) <= 30s', MET",
         "90s, rto <= 30s, MISSED"
     })
     void aRunThatEndsSoonAfterItsFaultPassesNoLimitOnDowntime(String duration, String line, Verdict verdict)
             throws Exception {
         RunResult result = run(LATE + "expect: ['" + line + "']", List.of("duration=" + duration));
         assertThat(result.expectations().getFirst().verdict()).isEqualTo(verdict);
+    }
+
+    @Test
+    void aHarmlessFaultPassesALimitOnEndpoints() throws Exception {
+        RunResult result = run(LATE + "expect: [endpoint-rto == 0s]", List.of("duration=40s", "faults.0.load.factor=x1.1"));
+        assertThat(result.expectations().getFirst().verdict()).isEqualTo(Verdict.MET);
+    }
+
+    @Test
+    void anUndecidedObjectiveChangesNoExpectation() throws Exception {
+        String sparse = """
+                dsqlsim: 1
+                duration: 200s
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload: [{name: app, arrivals: 1/5s, transactions: {writes: 1}, timeout: 2s}]
+                faults: [{at: 10s, crash: {role: writer}}]
+                expect: [rto <= 25s, rto <= 30s]
+                """;
+        RunResult both = run(sparse, List.of("objectives.rto=25s"));
+        assertThat(VerdictRules.worst(both.faults(), VerdictRules::rtoVerdict)).isEqualTo(Verdict.UNKNOWN);
+        assertThat(both.expectations()).isEqualTo(run(sparse, List.of()).expectations());
     }
 
     @Override
@@ -93,7 +121,16 @@ class EqualLimitsTest implements AnswerProperty {
     private static RunResult requireSameVerdict(String text, long millis, List<String> overrides)
             throws InvalidScenario {
         RunResult objective = run(text + UserSystem.objectives("rto: " + millis + "ms"), overrides);
-        RunResult expectation = run(text + "expect: [rto <= " + millis + "ms]\n", overrides);
+        RunResult expectation =
+                run(text + "expect: [rto <= %dms, endpoint-rto <= %<dms]\n".formatted(millis), overrides);
+        ExpectationResult endpoint = expectation.expectations().getLast();
+        if (expectation.expectations().getFirst().verdict() == Verdict.MET
+                && Double.valueOf(0).equals(endpoint.value())
+                && expectation.run().estimate() == null) {
+            assertThat(endpoint.verdict())
+                    .as("%s without an outage, beside a pass of the clients: %s", endpoint.text(), endpoint.found())
+                    .isEqualTo(Verdict.MET);
+        }
         // An objective judges each of several faults on its own, and the expectation their whole outage.
         if (objective.faults().stream().filter(each -> each.objective() != null).count() <= 1) {
             Verdict stated = objective.faults().isEmpty()

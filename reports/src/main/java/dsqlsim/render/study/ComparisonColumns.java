@@ -98,8 +98,11 @@ public final class ComparisonColumns {
                 .toList();
     }
 
+    /** True if any run had a fault. The results hold only the first runs, in which a random fault need not occur. */
     public boolean hasFaults() {
-        return comparison.results().stream().anyMatch(each -> !each.faults().isEmpty());
+        return comparison.results().stream().anyMatch(each -> !each.faults().isEmpty())
+                || comparison.worst().stream()
+                        .anyMatch(each -> each.findings() != null && each.findings().downtime() != null);
     }
 
     /** False if there is no objective, and no fault caused downtime or data loss. Errors then replace RTO and data loss. */

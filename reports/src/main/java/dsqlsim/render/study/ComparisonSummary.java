@@ -74,7 +74,8 @@ public final class ComparisonSummary {
         List<String> regions = comparison.failedRegions();
         String where = regions.isEmpty() ? "" : " in " + String.join(" or ", regions);
         String worse = regions.size() > 2 ? ", whichever is worst" : regions.size() > 1 ? ", whichever is worse" : "";
-        return (kinds.isEmpty() ? "No fault" : "Fault: " + String.join(", ", kinds) + where + worse) + " ("
+        String unnamed = columns.hasFaults() ? "Fault: random" : "No fault";
+        return (kinds.isEmpty() ? unnamed : "Fault: " + String.join(", ", kinds) + where + worse) + " ("
                 + columns.statistic() + ")";
     }
 

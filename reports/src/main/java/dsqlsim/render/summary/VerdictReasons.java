@@ -178,8 +178,12 @@ public final class VerdictReasons {
             return List.of();
         }
         if (design.verdict() == Verdict.UNKNOWN) {
+            boolean occurred = design.findingsOrNone().downtime() != null
+                    || comparison.runsOf(design).stream()
+                            .anyMatch(each -> !each.faults().isEmpty());
+            String why = occurred ? "." : ": no fault occurred. Raise 'duration'.";
             return List.of(prefix + "Objective not verified"
-                    + (comparison.isSpared(design) ? ": no fault had an effect." : "."));
+                    + (comparison.isSpared(design) ? ": no fault had an effect." : why));
         }
         boolean violated = comparison.runsOf(design).stream().anyMatch(each -> each.verdict() == RunVerdict.VIOLATED);
         return violated ? List.of() : List.of(prefix + "No objective covers an outage or data loss of the run.");

@@ -60,6 +60,11 @@ public record MetricKey(
         return parse(text).filter(each -> each.kind() == kind).isPresent();
     }
 
+    /** Returns true if a text names a metric, with any statistic, arguments and period. */
+    public static boolean hasName(String text, MetricName name) {
+        return parse(text).filter(each -> each.name() == name).isPresent();
+    }
+
     public MetricKind kind() {
         return name.kind();
     }

@@ -7,6 +7,8 @@ import dsqlsim.report.Timeline.Heatmap;
 import dsqlsim.report.Timeline.Series;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadTimelines;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricName;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -157,7 +159,7 @@ final class BatchMeans {
     /** Uses the medians of commits for their own metrics, because unaffected reads can dominate the transaction latency. */
     private BatchSums latencies(double from, double to) {
         BatchSums all = new BatchSums();
-        if (metric.startsWith("latency.commit.")) {
+        if (MetricKey.hasName(metric, MetricName.LATENCY_COMMIT)) {
             workloads.stream()
                     .flatMap(each -> timelines.series(each.name()).stream())
                     .filter(each -> each.name().equals("commit-latency-p50"))

@@ -4,6 +4,8 @@ import dsqlsim.report.RunInputs;
 import dsqlsim.report.RunInputs.WorkloadInputs;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.WorkloadResult;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
@@ -64,10 +66,11 @@ public record PoolBacklog(List<String> subjects) {
 
     /** Returns true if a backlog can explain the change of a metric. Only the latency of a transaction includes the wait for its pool. */
     public boolean explains(String metric) {
-        if (metric.matches("(endpoint-)?rto([( ].*)?")) {
+        MetricName name = MetricKey.parse(metric).map(MetricKey::name).orElse(null);
+        if (name == MetricName.RTO || name == MetricName.ENDPOINT_RTO) {
             return !subjects.isEmpty();
         }
-        return (metric.startsWith("latency.transaction.") || metric.startsWith("availability-time"))
+        return (name == MetricName.LATENCY_TRANSACTION || name == MetricName.AVAILABILITY_TIME)
                 && subjects.stream()
                         .anyMatch(each -> !metric.contains("(") || each.equals(BatchMeans.subjectOf(metric)));
     }

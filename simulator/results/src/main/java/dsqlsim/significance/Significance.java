@@ -239,7 +239,8 @@ public record Significance(SampledRuns a, SampledRuns b, boolean paired, boolean
             return true;
         }
         // A growing queue is one large cluster, but its batches are consistently worse.
-        List<Double> rises = name.startsWith("availability")
+        List<Double> rises = MetricKey.hasName(name, MetricName.AVAILABILITY)
+                        || MetricKey.hasName(name, MetricName.AVAILABILITY_TIME)
                 ? differences(high.means(), low.means())
                 : differences(low.means(), high.means());
         return pValue(rises) < LEVEL * (strict ? 0.1 : 10);
