@@ -114,6 +114,13 @@ assertThat(result.faults()).isEmpty();
         assertThat(PassStatus.of(result)).isEqualTo(PassStatus.FAIL);
     }
 
+    @Test
+    void aLimitThatNoFurtherSeedJudgesNeedsItsFaultInTheStatedRun() {
+        RunResult result = result(AURORA + RANDOM_CRASHES + "expect: [violations == 0]\nseed: 7");
+        assertThat(result.faults()).isEmpty();
+        assertThat(PassStatus.of(result)).isEqualTo(PassStatus.UNKNOWN);
+    }
+
     /** The crash of this seed hits no server. */
     @ParameterizedTest
     @ValueSource(strings = {"objectives: {rto: 5m}", "expect: [rto <= 5m]"})

@@ -82,10 +82,6 @@ public record LimitMeter(Measures measures) {
                 .map(JudgedDowntime::range)
                 .reduce(MeasuredRange::max)
                 .orElseThrow();
-        // An endpoint has no test of a relapse, so only its figure shows that the clients' outage can resume.
-        if (limit.name() == MetricName.ENDPOINT_RTO && figure.doubt() == ExpectationDoubt.NO_RECOVERY) {
-            return figure;
-        }
         Verdict compared = VerdictRules.compare(limit, range);
         if (compared == Verdict.MET) {
             return LimitEvidence.of(limit, Objects.requireNonNullElse(figure.value(), range.most()), range);

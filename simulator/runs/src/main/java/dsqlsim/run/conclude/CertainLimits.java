@@ -42,7 +42,7 @@ record CertainLimits(FinishedRun run, List<FaultResult> faults) {
                 && scenario.around().monitors().isEmpty();
     }
 
-    /** A fault that this run never injected does not show which commits it puts at risk. */
+    /** A fault that this run never injected, or that had no effect, does not show which commits it puts at risk. */
     private boolean keepsAllCommits() {
         Scenario scenario = run.scenario();
         if (faults.isEmpty()
@@ -52,10 +52,7 @@ record CertainLimits(FinishedRun run, List<FaultResult> faults) {
         }
         return Experiment.guarantees(scenario, run.architecture()).promises("durability")
                 && !FaultTrait.DATA_RECOVERY.holdsForAny(scenario.faults())
-                && !hasAbsentFault()
-                && faults.stream()
-                        .allMatch(each -> each.findings().exposure() == null
-                                && each.dataLoss().seconds() == 0);
+                && !hasAbsentFault() && faults.stream().allMatch(each -> each.noEffect() == null && each.findings().exposure() == null && each.dataLoss().seconds() == 0);
     }
 
     private boolean hasAbsentFault() {

@@ -64,7 +64,7 @@ final class FaultFacts {
             return whole;
         }
         Fault stated = scenario.faults().get(index);
-        boolean spared = whole.noEffect() != null && UntestedFaults.isTestedByOtherRuns(run, stated, true);
+        boolean spared = whole.noEffect() != null && UntestedFaults.isTestedByOtherRuns(run, stated, true, true);
         return withRepair(stated, spared ? whole.withGap(EvidenceGap.SPARED_SEED) : whole);
     }
 

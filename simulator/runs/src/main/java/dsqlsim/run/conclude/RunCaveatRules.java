@@ -35,7 +35,6 @@ final class RunCaveatRules {
     private final RunRole role;
     private final @Nullable CostEstimate cost;
     private final boolean failureIntended;
-    private final UntestedFaults untested;
 
     /** {@code measured} has the figures of all expectations. */
     RunCaveatRules(
@@ -51,7 +50,7 @@ final class RunCaveatRules {
         failureIntended = measured.stream()
                 .filter(each -> each.value() != null && each.value() > 0)
                 .anyMatch(each -> each.limit().metric().arguments().stream().anyMatch(FAILURE_EVENTS::contains));
-        untested = new UntestedFaults(run, faults, failureIntended);
+        
     }
 
     /** Returns the evidence with the caveats of all rules. Their order decides only which reason is shown. */
@@ -67,7 +66,8 @@ final class RunCaveatRules {
             }
         }
         if (role == RunRole.ALONE) {
-            untested.on(limit.period()).ifPresent(caveats::add);
+            boolean confirmed = limit.limitsHarm() && !new CertainLimits(run, faults).contains(limit);
+new UntestedFaults(run, faults, failureIntended, confirmed).on(limit.period()).ifPresent(caveats::add);
         }
         return evidence.with(caveats);
     }

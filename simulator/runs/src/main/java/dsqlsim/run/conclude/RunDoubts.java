@@ -69,6 +69,6 @@ record RunDoubts(FinishedRun run, ResultBuilder builder, Measures measures, RunR
     private int runs() {
         return run.options().series() == null
                 ? run.scenario().repeat()
-                : run.options().series().count();
+                : run.options().series().judgedRuns();
     }
 }

@@ -28,8 +28,13 @@ final class UntestedFaults {
     private final List<String> ids = new ArrayList<>();
     private final boolean noneTested;
 
-    /** {@code failureIntended} is true if the scenario expects an operation to fail, so that a rejection is what it tests. */
-    UntestedFaults(FinishedRun run, List<FaultResult> results, boolean failureIntended) {
+    /**
+     * Finds them.
+     *
+     * @param failureIntended true if the scenario expects an operation to fail, so that a rejection is what it tests
+     * @param confirmed true if the further seeds of a confirmation judge the limit too, and can test a random fault
+     */
+    UntestedFaults(FinishedRun run, List<FaultResult> results, boolean failureIntended, boolean confirmed) {
         Scenario scenario = run.scenario();
         List<IdleFault> idle = run.faults().idle();
         for (FaultResult each : results) {
@@ -42,9 +47,9 @@ final class UntestedFaults {
             }
         }
         scenario.faults().stream()
-                .filter(each -> ids.contains(each.id()) && isTestedByOtherRuns(run, each, true))
+                .filter(each -> ids.contains(each.id()) && isTestedByOtherRuns(run, each, true, confirmed))
                 .forEach(each -> ids.remove(each.id()));
-        neverInjected(run, results).forEach(each -> ids.add(each.id()));
+        neverInjected(run, results, confirmed).forEach(each -> ids.add(each.id()));
         noneTested = !scenario.faults().isEmpty()
                 && scenario.faults().stream().allMatch(each -> ids.contains(each.id()))
                 && results.stream().allMatch(each -> ids.contains(each.id()));
@@ -61,7 +66,7 @@ final class UntestedFaults {
 
     /** Returns a doubt for each fault that a run which has reached its end never injected. It concerns the whole run. */
     static List<Doubt> doubts(FinishedRun run, List<FaultResult> results) {
-        return neverInjected(run, results).stream()
+        return neverInjected(run, results, true).stream()
                 .map(each -> Doubt.partlyTested(
                                 each.id(),
                                 each.action() instanceof RandomFaults
@@ -72,10 +77,10 @@ final class UntestedFaults {
                 .toList();
     }
 
-    private static List<Fault> neverInjected(FinishedRun run, List<FaultResult> results) {
+    private static List<Fault> neverInjected(FinishedRun run, List<FaultResult> results, boolean confirmed) {
         return run.scenario().faults().stream()
                 .filter(fault -> results.stream().noneMatch(each -> each.id().equals(fault.id())))
-                .filter(fault -> !isTestedByOtherRuns(run, fault, false))
+                .filter(fault -> !isTestedByOtherRuns(run, fault, false, confirmed))
                 .toList();
     }
 
@@ -83,12 +88,13 @@ final class UntestedFaults {
      * Returns true if a random fault that tested nothing in this run is tested by other runs of its series. Such a run is a valid sample.
      * The injections follow from the seeds, so one is enough, unless it can miss every node or the seeds are not known.
      */
-    static boolean isTestedByOtherRuns(FinishedRun run, Fault fault, boolean missedNodes) {
+    static boolean isTestedByOtherRuns(FinishedRun run, Fault fault, boolean missedNodes, boolean confirmed) {
         Scenario scenario = run.scenario();
         SeedSeries series = run.options().series() != null
                 ? run.options().series()
                 : SeedSeries.repeated(scenario.seed(), scenario.repeat());
-        if (!(fault.action() instanceof RandomFaults) || series.count() <= 1) {
+        int runs = confirmed ? series.judgedRuns() : series.count();
+if (!(fault.action() instanceof RandomFaults) || runs <= 1) {
             return false;
         }
         if (missedNodes
@@ -97,7 +103,7 @@ final class UntestedFaults {
             return false; // The stated places may have no node.
         }
         long needed = missedNodes || !series.known() ? CERTAIN_INJECTIONS : 1;
-        for (int i = 0; i < series.count() && needed > 0; i++) {
+        for (int i = 0; i < runs && needed > 0; i++) {
             long seed = series.seed(i);
             // An architecture can lack clocks or disks altogether, so those faults do not make up for a miss.
             needed -=

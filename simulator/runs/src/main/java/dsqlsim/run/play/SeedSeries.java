@@ -27,8 +27,13 @@ public record SeedSeries(long first, int count, boolean known, boolean ofStudy, 
         return Experiment.seedOf(first, replication);
     }
 
-    /** Returns this series together with the runs of its confirmation. */
+    /** Returns this series as one that a confirmation follows. */
     public SeedSeries confirming() {
-        return new SeedSeries(first, Math.max(count, Confirmation.ENOUGH_RUNS), known, ofStudy, true);
+        return new SeedSeries(first, count, known, ofStudy, true);
+    }
+
+    /** Returns the number of runs that judge a limit on harm, including those of a confirmation. */
+    public int judgedRuns() {
+        return confirmed ? Math.max(count, Confirmation.ENOUGH_RUNS) : count;
     }
 }
