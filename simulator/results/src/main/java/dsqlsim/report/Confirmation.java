@@ -170,6 +170,27 @@ public record Confirmation(
         return runs < ENOUGH_RUNS && limits.stream().anyMatch(each -> each.basis == LimitBasis.BUDGET);
     }
 
+    /** Returns this confirmation with another budget, or none, in each limit that a budget left undecided. */
+    public Confirmation withDecidingBudget(@Nullable Long events) {
+        List<ConfirmedLimit> named = limits.stream()
+                .map(each -> new ConfirmedLimit(
+                        each.limit,
+                        each.verdict,
+                        each.basis,
+                        each.runs,
+                        each.missed,
+                        each.unknown,
+                        each.unit,
+                        each.least,
+                        each.most,
+                        each.pooled,
+                        each.doubt,
+                        each.estimated,
+                        each.decidingBudget == null ? null : events))
+                .toList();
+        return new Confirmation(verdict, runs, missed, required, named, worst);
+    }
+
     public Confirmation withWorst(WorstSeed run) {
         return new Confirmation(verdict, runs, missed, required, limits, run);
     }

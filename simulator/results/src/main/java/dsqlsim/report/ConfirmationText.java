@@ -60,6 +60,9 @@ public final class ConfirmationText {
         if (of.basis() != LimitBasis.BUDGET) {
             return missed + ", which is too close to the tolerated share; give the limit more room";
         }
+        if (of.decidingBudget() == null && of.missed() == 0) {
+            return "no stored confirmation covers " + name + "; to decide, repeat the command with a new folder";
+        }
         String step = of.decidingBudget() == null
                 ? "raise measure.confirm-budget"
                 : "to decide, set measure.confirm-budget to " + of.decidingBudget();
