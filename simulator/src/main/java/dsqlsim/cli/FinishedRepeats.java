@@ -3,6 +3,9 @@ package dsqlsim.cli;
 import dsqlsim.files.FileOutput;
 import dsqlsim.files.FileOutput.UnwritableOutputException;
 import dsqlsim.files.OutputFormat;
+import dsqlsim.report.Confirmation;
+import dsqlsim.report.Confirmation.ConfirmedLimit;
+import dsqlsim.report.ConfirmationText;
 import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunResult;
@@ -72,13 +75,24 @@ record FinishedRepeats(Study study, Path folder) {
                     .result();
             SweepResult.Point runs = result.points().get(0);
             Output.warnOfOrigin(spec, new ModelOrigin(result.version(), result.model()));
+            Optional<String> original = Optional.ofNullable(json)
+                    .flatMap(each -> original(each, result))
+                    .or(() -> original(folder.resolve("result.json"), result));
+            // The batches hold only the stated runs, so only the original result knows their confirmation.
+            Confirmation confirmation = original.isPresent()
+                    ? ResultJson.read(original.get()).confirmation()
+                    : runs.confirmation();
+            Optional<ConfirmedLimit> unmet = Optional.ofNullable(confirmation).flatMap(Confirmation::deciding);
+            boolean missed = runs.missed() > 0 || unmet.isPresent();
             int status = runs.failed() > 0
                     ? Main.INTERNAL_ERROR
-                    : runs.violated() > 0 ? RunCommand.VIOLATED : runs.missed() > 0 ? RunCommand.MISSED : 0;
+                    : runs.violated() > 0 ? RunCommand.VIOLATED : missed ? RunCommand.MISSED : 0;
             Output out = new Output(spec);
             out.line((runs.violated() > 0 ? "violated" : status == 0 ? "met" : "missed") + "  " + scenario.name() + "  "
                     + runs.met() + " of " + (runs.met() + runs.missed() + runs.violated() + runs.failed())
-                    + " stored runs passed");
+                    + " stored runs passed"
+                    + unmet.map(each -> ", but " + ConfirmationText.reason(each))
+                            .orElse(""));
             if (!quiet) {
                 SampledRuns all = new SampledRuns(runs.scalars(), runs.summary());
                 List<List<String>> rows = new ArrayList<>(List.of(List.of("metric", "mean", "min", "max")));
@@ -90,17 +104,19 @@ record FinishedRepeats(Study study, Path folder) {
                 out.table(rows);
             }
             if (json != null) {
-                write(spec, json, result);
+                write(spec, json, original, result);
             }
             return status;
         } catch (IOException e) {
             throw UnwritableOutputException.of(folder, e);
+        } catch (ResultJson.UnreadableResultException e) {
+            throw new IllegalStateException("the original result was readable before", e);
         }
     }
 
     /** Keeps or copies the original result, which this build cannot reproduce. Without one, writes the runs as a study. */
-    private void write(CommandSpec spec, Path json, SweepResult runs) throws UnwritableOutputException {
-        Optional<String> original = original(json, runs).or(() -> original(folder.resolve("result.json"), runs));
+    private void write(CommandSpec spec, Path json, Optional<String> original, SweepResult runs)
+            throws UnwritableOutputException {
         if (original.isEmpty()) {
             Output.warn(
                     spec,

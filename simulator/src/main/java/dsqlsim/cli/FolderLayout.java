@@ -50,7 +50,9 @@ record FolderLayout(String plan, List<String> state, List<String> reports) {
             new FolderLayout("risk-plan.json", List.of("episodes"), List.of("risk.json", "risk.html", "risk.md")),
             "sweep",
             new FolderLayout(
-                    "study.json", List.of("runs"), List.of("sweep.json", "sweep.html", "sweep.md", "sweep.csv")),
+                    "study.json",
+                    List.of("runs", "confirmations"),
+                    List.of("sweep.json", "sweep.html", "sweep.md", "sweep.csv")),
             "explore",
             new FolderLayout("exploration.json", List.of(), List.of()),
             "run",

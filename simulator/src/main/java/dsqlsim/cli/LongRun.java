@@ -1,7 +1,14 @@
 package dsqlsim.cli;
 
+import dsqlsim.confirm.SeedTest;
+import dsqlsim.evidence.WorkEstimate;
+import dsqlsim.report.Confirmation;
+import dsqlsim.report.StudyPlan;
 import dsqlsim.run.estimate.RunSize;
+import dsqlsim.run.scale.ScaleModel;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.study.Study;
+import dsqlsim.study.SweepConfirmation;
 import dsqlsim.text.Figures;
 import java.io.File;
 import java.io.IOException;
@@ -105,10 +112,35 @@ final class LongRun {
         double left = Math.ceil(Math.ceil((double) scenario.repeat() / cores) * work.getKey() / EVENTS_PER_SECOND);
         return left <= 60 && work.getValue().isEmpty()
                 ? Optional.empty()
-                : Optional.of("about " + (left < 60 ? (long) left + " s" : rounded(left)) + "." + work.getValue());
+                : Optional.of("about " + rounded(left) + "." + work.getValue());
+    }
+
+    /** Returns a sentence with the expected time of a sweep. Its first and last points stand for all points. */
+    static String expectedTime(Study study, int cores) {
+        StudyPlan plan = study.plan();
+        int runs = study.isPrecise() ? plan.least() : plan.repeat();
+        double stated = 0;
+        double further = 0;
+        for (Scenario each : List.of(study.scenario(0), study.scenario(study.points() - 1))) {
+            double run = each.isEstimate()
+                    ? RunSize.ofEstimate(each).getKey() / EVENTS_PER_SECOND
+                    : new WorkEstimate(each, ScaleModel.NONE).whole(each.durationNanos() / 1e9);
+            double budget = SeedTest.budget(each) / EVENTS_PER_SECOND;
+            stated += study.points() * run * runs / 2;
+            boolean judged = !(each.objectives().isEmpty() && each.expectations().isEmpty());
+            if (judged && SweepConfirmation.appliesTo(plan)) {
+                double point = Math.min(budget, (Confirmation.ENOUGH_RUNS - runs) * run);
+                further += Math.min(study.points() * point, SweepConfirmation.MOST_BUDGETS * budget) / 2;
+            }
+        }
+        return "Expected time: " + (study.isPrecise() ? "at least " : "about ") + rounded(stated / cores)
+                + (further == 0 ? "." : ", or " + rounded((stated + further) / cores) + " if every pass is confirmed.");
     }
 
     private static String rounded(double seconds) {
+        if (seconds < 60) {
+            return (long) Math.ceil(seconds) + " s";
+        }
         return seconds < 3_600 ? (long) Math.ceil(seconds / 60) + " min" : Figures.duration(seconds);
     }
 

@@ -398,12 +398,19 @@ public final class SweepReport {
             }
             sentences.add(String.join("; ", ranges) + (others.isEmpty() ? ". " : " (" + others + "). "));
         });
-        long passed = sweep.points().stream()
-                .filter(each -> each.failed() == 0 && each.summary().badge() == PassStatus.PASS)
-                .count();
+        String others = Stream.of(PassStatus.FAIL, PassStatus.UNKNOWN)
+                .filter(each -> count(each) > 0)
+                .map(each -> ", " + each.text() + " at " + count(each))
+                .collect(Collectors.joining());
         return sentences.size() > NAMED
-                ? "PASS at " + passed + " of " + sweep.points().size() + " points. "
+                ? "PASS at " + count(PassStatus.PASS) + " of " + sweep.points().size() + " points" + others + ". "
                 : String.join("", sentences);
+    }
+
+    private long count(PassStatus status) {
+        return sweep.points().stream()
+                .filter(each -> each.failed() == 0 && each.summary().badge() == status)
+                .count();
     }
 
     private static String status(Point point) {

@@ -21,6 +21,7 @@ import java.util.Map;
  * @param vary each path with the values it takes, in order; empty for replications of one scenario
  * @param design how points are drawn between the values; left out for every combination of them
  * @param repeat the replications at each point; with {@code precision}, their maximum
+ * @param oneRun true if the study states one run, so that no further seed confirms a pass; otherwise left out
  * @param precision the allowed half-width of each metric's 95 % interval, as a share of its mean. A point gets no more replications
  *     than that needs. It is left out unless a precision was requested.
  * @param least the replications at each point before its precision is checked; left out without {@code precision}
@@ -40,6 +41,7 @@ import java.util.Map;
     "vary",
     "design",
     "repeat",
+    "one-run",
     "precision",
     "least",
     "checks",
@@ -59,6 +61,10 @@ public record StudyPlan(
         @JsonProperty(required = true) Map<String, List<String>> vary,
         @JsonInclude(JsonInclude.Include.NON_NULL) StudyDesign design,
         @JsonProperty(required = true) int repeat,
+
+        @JsonProperty("one-run") @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean oneRun,
+
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Double> precision,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) int least,
         @JsonProperty(required = true) boolean checks,
@@ -80,14 +86,21 @@ public record StudyPlan(
     /** Returns this plan with another text of the same scenario. */
     public StudyPlan withScenario(String text) {
         return new StudyPlan(
-                format, version, model, path, text, set, seed, vary, design, repeat, precision, least, checks, batch,
-                metrics);
+                format, version, model, path, text, set, seed, vary, design, repeat, oneRun, precision, least, checks,
+                batch, metrics);
+    }
+
+    /** Returns this plan with or without the statement that one run decides each point. */
+    public StudyPlan withOneRun(boolean stated) {
+        return new StudyPlan(
+                format, version, model, path, scenario, set, seed, vary, design, repeat, stated, precision, least,
+                checks, batch, metrics);
     }
 
     /** Returns this plan with further metrics to record. */
     public StudyPlan recording(List<String> further) {
         return new StudyPlan(
-                format, version, model, path, scenario, set, seed, vary, design, repeat, precision, least, checks,
-                batch, further);
+                format, version, model, path, scenario, set, seed, vary, design, repeat, oneRun, precision, least,
+                checks, batch, further);
     }
 }

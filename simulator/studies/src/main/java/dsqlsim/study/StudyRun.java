@@ -3,6 +3,7 @@ package dsqlsim.study;
 import dsqlsim.confirm.ConfirmedRun;
 import dsqlsim.diagnosis.SettledText;
 import dsqlsim.render.summary.Summarizer;
+import dsqlsim.report.Confirmation;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.Replications;
@@ -92,7 +93,9 @@ public record StudyRun(int point, int replication, long seed, List<RunFinding> f
         if (replication < Replications.SAMPLES_MAX) {
             trial.settledStates().forEach((fault, state) -> all.add(text(SETTLED + fault, SettledText.of(state))));
         }
-        boolean read = plan.vary().isEmpty() ? replication < ConfirmedRun.RUNS_READ : SweepConfirmation.appliesTo(plan);
+        boolean read = plan.vary().isEmpty()
+                ? replication < ConfirmedRun.RUNS_READ
+                : replication < Confirmation.ENOUGH_RUNS && SweepConfirmation.appliesTo(plan);
         if (read && !trial.limits().readings().isEmpty()) {
             all.add(text(LIMITS, ResultJson.line(trial.limits())));
         }

@@ -4,6 +4,7 @@ import dsqlsim.report.SweepResult;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /** The batches of a study that are done. One is there whole or not at all, and whoever writes it writes the same bytes. */
@@ -15,6 +16,14 @@ public interface StudyStore {
 
     /** Keeps a batch; several threads may do so at once. */
     void write(int batch, byte[] file) throws IOException;
+
+    /** Returns the JSON of a point's confirmation, if it is stored. */
+    default Optional<String> confirmation(int point) throws IOException {
+        return Optional.empty();
+    }
+
+    /** Stores the JSON of a point's confirmation, if the store outlasts the program. */
+    default void writeConfirmation(int point, String json) throws IOException {}
 
     /** Returns the points of the result that was last written beside the batches; none without such a result. */
     default List<SweepResult.Point> reportedPoints() throws IOException {

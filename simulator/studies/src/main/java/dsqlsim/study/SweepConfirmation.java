@@ -4,12 +4,12 @@ import dsqlsim.compare.StruckScenario;
 import dsqlsim.confirm.ConfirmedRun;
 import dsqlsim.confirm.SeedProgress;
 import dsqlsim.confirm.SeedTest;
-import dsqlsim.confirm.SharedBudget;
 import dsqlsim.parallel.Tasks;
 import dsqlsim.render.summary.Summarizer;
 import dsqlsim.report.Confirmation;
 import dsqlsim.report.Confirmation.WorstSeed;
 import dsqlsim.report.ConfirmedVerdicts;
+import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunAccount;
 import dsqlsim.report.RunAccount.RunEffect;
 import dsqlsim.report.StudyPlan;
@@ -18,35 +18,49 @@ import dsqlsim.run.conclude.Reproduction;
 import dsqlsim.run.conclude.RunLimits;
 import dsqlsim.scenario.Scenario;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Confirms the passing points of a sweep within one budget.
+ * Confirms the passing points of a sweep in their order, and stores each confirmation. {@link SweepBudget} limits the further runs.
  *
- * @param budget the events that all further runs may use
- * @param progress receives the finished share of the points; may be null
+ * @param makesRuns false to read only the stored confirmations
  */
-public record SweepConfirmation(
-        long budget, Tasks tasks, @Nullable DoubleConsumer progress) {
+public record SweepConfirmation(boolean makesRuns, Tasks tasks, PointProgress progress) {
 
-    /** Makes no further run, so that the doubts about chance decide. */
-    public static final SweepConfirmation NONE = new SweepConfirmation(0, Tasks.IN_TURN, null);
+    /** Makes no further run. */
+    public static final SweepConfirmation NONE = new SweepConfirmation(false, Tasks.IN_TURN, PointProgress.NONE);
+
+    /** The further runs of a sweep use at most this many budgets. */
+    public static final int MOST_BUDGETS = 10;
+
+    /** Counts the seeds of each point. */
+    @FunctionalInterface
+    public interface PointProgress {
+        PointProgress NONE = (_, _) -> SeedProgress.NONE;
+
+        /** {@code number} counts from 1 to {@code passing}, the number of points whose stated runs pass but cannot decide. */
+        SeedProgress of(int number, int passing);
+    }
 
     /**
-     * The confirmation of one point.
+     * The confirmation of one point, as a folder stores it.
      *
-     * @param listed false if no further run was allowed or wanted, so that the result does not list it
+     * @param events the events that its further runs took
      * @param worst the account of the worst seed; null without one
      */
     record ConfirmedPoint(
             Confirmation confirmation,
-            boolean listed,
+            long events,
             @Nullable RunAccount worst) {
+
+        ConfirmedPoint withDecidingBudget(@Nullable Long budget) {
+            return new ConfirmedPoint(confirmation.withDecidingBudget(budget), events, worst);
+        }
 
         /** Returns a point's summary with the confirmed status, and with the cause and the command of the worst seed. */
         StudySummary in(StudySummary stated) {
@@ -70,37 +84,77 @@ public record SweepConfirmation(
         }
     }
 
-    /** Returns true if the points of a plan have too few runs to show the effect of chance. A sampled design judges no single point. */
-    static boolean appliesTo(StudyPlan plan) {
-        return plan.design() == null && plan.precision().isEmpty() && plan.repeat() < Confirmation.ENOUGH_RUNS;
+    /** Returns true if the points of a plan can have too few runs to pass. A sampled design judges no single point. */
+    public static boolean appliesTo(StudyPlan plan) {
+        int leastRuns = plan.precision().isEmpty() ? plan.repeat() : plan.least();
+        return plan.design() == null && !plan.oneRun() && leastRuns < Confirmation.ENOUGH_RUNS;
     }
 
-    /** Returns the confirmations by point. A study of another version or model keeps its verdicts. */
-    SortedMap<Integer, ConfirmedPoint> of(Study study, StudyRuns runs) throws IOException, InterruptedException {
+    /** Returns the confirmations by point. A study of another version or model gets no further run. */
+    SortedMap<Integer, ConfirmedPoint> of(Study study, StudyStore store, StudyRuns runs)
+            throws IOException, InterruptedException {
+        boolean runnable = makesRuns && Study.isCurrent(study.plan());
+        List<Integer> passing = new ArrayList<>();
+        long largestBudget = 0;
+        for (int point = 0; appliesTo(study.plan()) && point < study.points(); point++) {
+            if (needsSeeds(study, runs, point)) {
+                passing.add(point);
+                largestBudget = Math.max(largestBudget, SeedTest.budget(study.scenario(point)));
+            }
+        }
+        SweepBudget budget = new SweepBudget(runnable ? largestBudget : 0);
         SortedMap<Integer, ConfirmedPoint> found = new TreeMap<>();
-        if (!appliesTo(study.plan()) || !Study.isCurrent(study.plan())) {
-            return found;
-        }
-        SortedMap<Integer, List<RunLimits>> passing = new TreeMap<>();
-        for (int point = 0; point < study.points(); point++) {
-            List<RunLimits> limits = runs.limits(point);
-            if (limits.size() < study.plan().repeat() || SeedTest.isCertain(limits)) {
-                continue;
+        for (int point : passing) {
+            List<RunLimits> stated = runs.limits(point);
+            ConfirmedPoint further = store.confirmation(point)
+                    .flatMap(SweepConfirmation::parse)
+                    .orElse(null);
+            if (further == null) {
+                SeedProgress seeds = progress.of(found.size() + 1, passing.size());
+                long granted = budget.grant(SeedTest.budget(study.scenario(point)));
+                further = confirm(study, store, point, stated, granted, seeds);
+                further = runnable ? further : further.withDecidingBudget(null);
             }
-            if (budget > 0 && runs.summary(point).severity() == 0) {
-                passing.put(point, limits);
-            }
+            budget.charge(further, stated.getFirst().events());
+            found.put(point, further);
         }
-        SharedBudget shared = new SharedBudget(budget, passing.size(), tasks, progress);
-        for (int point : passing.keySet()) {
-            Confirmation confirmation = shared.run(test(study, point, passing.get(point)));
-            boolean explained = confirmation.worst() != null && point < StudySummary.POINTS_SHOWN;
-            found.put(
-                    point,
-                    new ConfirmedPoint(
-                            confirmation, true, explained ? account(study, point, confirmation.worst()) : null));
-        }
+        budget.deciding().ifPresent(events -> found.replaceAll((_, each) -> each.withDecidingBudget(events)));
         return found;
+    }
+
+    /** A run that ended with an internal error has no limits, and its point reports that error. */
+    private static boolean needsSeeds(Study study, StudyRuns runs, int point) throws IOException {
+        List<RunLimits> limits = runs.limits(point);
+        return limits.size() == runs.replications(point)
+                && limits.size() < Confirmation.ENOUGH_RUNS
+                && !SeedTest.isCertain(limits)
+                && runs.summary(point).severity() == 0
+                && test(study, point, limits).isNeeded();
+    }
+
+    /** Returns nothing for a damaged file, so that its confirmation is repeated. */
+    private static Optional<ConfirmedPoint> parse(String json) {
+        try {
+            return Optional.ofNullable(ResultJson.readLine(json, ConfirmedPoint.class))
+                    .filter(each -> each.confirmation != null);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private ConfirmedPoint confirm(
+            Study study, StudyStore store, int point, List<RunLimits> stated, long budget, SeedProgress seeds)
+            throws IOException, InterruptedException {
+        SeedTest test = test(study, point, stated);
+        Confirmation found = test.run(budget, tasks, seeds);
+        boolean explained = found.worst() != null && point < StudySummary.POINTS_SHOWN;
+        String json = ResultJson.text(
+                new ConfirmedPoint(found, test.spentEvents(), explained ? account(study, point, found.worst()) : null));
+        if (test.spentEvents() > 0) {
+            store.writeConfirmation(point, json);
+        }
+        // The stored form is the answer, so that a resumed sweep equals a new one.
+        return ResultJson.readLine(json, ConfirmedPoint.class);
     }
 
     private static SeedTest test(Study study, int point, List<RunLimits> limits) {
