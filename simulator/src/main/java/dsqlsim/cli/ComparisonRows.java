@@ -1,12 +1,15 @@
 package dsqlsim.cli;
 
 import dsqlsim.compare.ComparisonListener;
+import dsqlsim.confirm.SeedProgress;
 import dsqlsim.parallel.StageStatus;
 import dsqlsim.render.narrative.DatabaseName;
 import dsqlsim.render.study.ComparisonColumns;
 import dsqlsim.render.study.ComparisonColumns.ColumnKind;
 import dsqlsim.render.study.ComparisonColumns.SummaryColumn;
+import dsqlsim.render.summary.Gist;
 import dsqlsim.report.Comparison;
+import dsqlsim.report.WorstCase;
 import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
@@ -28,6 +31,16 @@ record ComparisonRows(StageProgress progress, UnaryOperator<Comparison> asReport
         String row = alone == null ? "error" : cells(asReported.apply(alone));
         String name = alone == null ? architecture : DatabaseName.of(alone, architecture);
         progress.print(String.format(Locale.ROOT, "  %-20s %s", name, row));
+    }
+
+    /** Prints the figures of each architecture's first run, which have no verdict yet. */
+    void first(Comparison firstRuns) {
+        for (WorstCase row : firstRuns.worst()) {
+            if (row.ran()) {
+                String name = DatabaseName.of(firstRuns, row.architecture());
+                progress.print(SeedProgress.announcement(name, Gist.outcome(firstRuns.hardest(row))));
+            }
+        }
     }
 
     private static String cells(Comparison alone) {

@@ -11,6 +11,7 @@ final class ComparisonProgress {
     private final int rows;
     private double share;
     private int runs;
+    private int confirmedSeeds = 1;
     private int verdicts;
     private int ranges;
 
@@ -30,6 +31,13 @@ final class ComparisonProgress {
 
     synchronized void runEnded() {
         runs++;
+        report();
+    }
+
+    /** Counts the further seeds of the one confirmation as runs. Its first seed is a replication, which was counted before. */
+    synchronized void seedsEnded(int finished) {
+        runs += Math.max(0, finished - confirmedSeeds);
+        confirmedSeeds = finished;
         report();
     }
 

@@ -181,7 +181,8 @@ final class ComparisonSchedule {
                             .toList();
             return judged.stream().anyMatch(each -> each.verdict() != Verdict.MET)
                     ? null
-                    : ComparedExpectations.confirm(runs.getFirst(), judged, scheduler.nested());
+                    : ComparedExpectations.confirm(
+                            runs.getFirst(), judged, scheduler.nested(), (seeds, _) -> progress.seedsEnded(seeds));
         }
 
         private List<DesignRun> replicated() {

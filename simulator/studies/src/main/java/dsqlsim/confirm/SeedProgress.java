@@ -8,8 +8,8 @@ public interface SeedProgress {
     /** Both numbers include the stated runs. They can fall, because discarded copies no longer count. */
     void accept(int finishedRuns, int plannedRuns);
 
-    /** Returns the line that precedes the further runs of a scenario. {@code outcome} has sentences on its stated runs. */
-    static String announcement(String scenario, String outcome) {
-        return "Unconfirmed (" + scenario + "): " + outcome + " Further seeds are running.";
+    /** Returns the line that precedes the further runs of a scenario or an architecture. {@code outcome} has sentences on its stated runs. */
+    static String announcement(String name, String outcome) {
+        return "Unconfirmed, before further seeds (" + name + "): " + outcome;
     }
 }

@@ -66,8 +66,13 @@ public record StatedRuns(Scenario scenario, RunResult result, List<RunLimits> li
 
     /** Returns {@code stated}, which is this result with its command, with the confirmed verdicts on some limits. */
     public RunResult confirm(RunResult stated, Predicate<StatedLimit> asked) {
+        return confirm(stated, asked, SeedProgress.NONE);
+    }
+
+    /** Does the same, and counts the seeds. */
+    public RunResult confirm(RunResult stated, Predicate<StatedLimit> asked, SeedProgress progress) {
         try {
-            return new ConfirmedRun(scenario, Optional::of, Parallel.on(CORES), SeedProgress.NONE)
+            return new ConfirmedRun(scenario, Optional::of, Parallel.on(CORES), progress)
                     .confirm(stated, limits, asked);
         } catch (InterruptedException e) {
             throw interrupted(e);
