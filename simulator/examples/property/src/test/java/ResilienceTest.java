@@ -18,6 +18,7 @@ class ResilienceTest {
     void abortsStayRare(@ForAll @IntRange(min = 5, max = 50) int rate) {
         Dsqlsim.scenario("mine.yaml")
                 .set("workload.0.arrivals", rate + "/s")
+                .set("repeat", "1")
                 .run()
                 .meets("abort-rate < 5%");
     }

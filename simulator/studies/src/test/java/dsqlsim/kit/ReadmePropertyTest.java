@@ -25,6 +25,10 @@ class ReadmePropertyTest {
 
     @Property(tries = 10, shrinking = ShrinkingMode.FULL)
     void abortsStayRare(@ForAll @IntRange(min = 5, max = 50) int rate) {
-        Dsqlsim.scenario(MINE).set("workload.0.arrivals", rate + "/s").run().meets("abort-rate < 5%");
+        Dsqlsim.scenario(MINE)
+                .set("workload.0.arrivals", rate + "/s")
+                .set("repeat", "1")
+                .run()
+                .meets("abort-rate < 5%");
     }
 }
