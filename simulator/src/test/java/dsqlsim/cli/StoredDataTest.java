@@ -342,6 +342,17 @@ class StoredDataTest {
                 .isEqualTo(point.get("confirmation"));
     }
 
+    @Test
+    void aSweepWithoutItsResultHasNoConfirmedPass() throws IOException {
+        unpack("875074b6");
+        Files.delete(FOLDER.resolve("study-finished/sweep.json"));
+        for (int opened = 0; opened < 2; opened++) {
+            assertThat(exitsWith(
+                            "1", "sweep scenario.yaml --vary aurora.dns-update=5s,20s --repeat 2 --out study-finished"))
+                    .contains("UNKNOWN at every point", "repeat the command with a new folder");
+        }
+    }
+
     /** With this build's model in the plan, only the version can refuse the runs. */
     @Test
     void anUnfinishedStudyOfAnotherVersionIsNotContinued() throws IOException {
