@@ -103,7 +103,7 @@ class SweepConfirmationTest {
     @Test
     void oneStatedRunRaisesTheDoubtsAboutChanceAsRunDoes() throws IOException {
         String random = PAUSE.replace("pause: {role: writer}", "crash: {role: writer}")
-                .replace("rto: 10s", "rto: 29s")
+                .replace("rto: 10s", "rto: 28s")
                 .replace("for: 3s, ", "")
                 .replace("50s", "80s");
         Outcome alone = execute("run", random, "--repeat=1");
@@ -198,9 +198,8 @@ class SweepConfirmationTest {
 
     @Test
     void aPrecisionThatIsReachedEarlyIsConfirmed() throws IOException {
-        String precise = PAUSE + "precision: {cost: 50%, least: 2}\nseed: SEED\n";
-        assertThat(execute("sweep", precise.replace("SEED", "1"), "--vary=workload.app.timeout=2s")
-                        .status())
+        String precise = PAUSE + "precision: {cost: 50%, least: 2}\n";
+        assertThat(execute("sweep", precise, "--vary=workload.app.timeout=2s").status())
                 .isEqualTo(1);
         assertThat(points().getFirst().confirmation().missed()).isPositive();
     }

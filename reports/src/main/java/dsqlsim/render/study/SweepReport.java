@@ -428,7 +428,7 @@ public final class SweepReport {
         boolean large = Math.abs(b.series().mean(metric) - before)
                 > (asked.isEmpty() && !isExpected(metric) ? NOTABLE : FLAT) * before;
         boolean measurable = a.summary().attempts() == 0 || new Significance(a.series(), b.series()).trend(metric) != 0;
-        return (large && measurable) || a.isLowerBound(metric) != b.isLowerBound(metric);
+        return (large && measurable) || (a.isLowerBound(metric) != b.isLowerBound(metric) && !isMissing(metric));
     }
 
     private boolean isMissing(String metric) {
