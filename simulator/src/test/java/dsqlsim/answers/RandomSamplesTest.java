@@ -35,22 +35,23 @@ class RandomSamplesTest {
 
     @Test
     @Tag("long")
-    void replicationsPassIfAnyOfThemHasAnInjection() throws IOException {
+    void furtherSeedsTestAFaultThatSparesTheReplications() throws IOException {
         String text = scenario("aurora-multi-az", "kinds: [zone-outage], places: [us-east-1c], mtbf: 10s");
         List<Long> counts = new ArrayList<>();
         for (long seed = 1; seed <= 6; seed++) {
             long first = seed;
             long injected = IntStream.range(0, REPEAT)
                     .mapToObj(i -> Dsqlsim.yaml(text).seed(Experiment.seedOf(first, i)))
+                    .map(each -> each.set("repeat", "1"))
                     .filter(each -> !each.run().result().faults().isEmpty())
                     .count();
             counts.add(injected);
             CommandAnswer run = CommandAnswer.of(text, "run", "--seed=" + seed, "--repeat=" + REPEAT);
-            assertThat(run.status()).as(run.text()).isEqualTo(injected > 0 ? 0 : 1);
+            assertThat(run.status()).as(run.text()).isZero();
             String sweep = CommandAnswer.of(
                             text, "sweep", "--seed=" + seed, "--repeat=" + REPEAT, "--vary=workload.app.timeout=2s")
                     .text();
-            assertThat(sweep.contains("UNKNOWN")).as(sweep).isEqualTo(injected == 0);
+            assertThat(sweep).contains("PASS at every point", "0 of 20");
         }
         assertThat(counts).contains(0L, 1L);
     }

@@ -8,6 +8,7 @@ import dsqlsim.report.ResultJson;
 import dsqlsim.report.RunStatus;
 import dsqlsim.report.SweepResult;
 import dsqlsim.report.SweepResult.Point;
+import dsqlsim.run.conclude.ProgramVersion;
 import dsqlsim.scenario.parse.ScenarioReader;
 import dsqlsim.study.Study;
 import dsqlsim.study.StudyAnswer;
@@ -202,6 +203,20 @@ class SweepConfirmationTest {
         assertThat(execute("sweep", precise, "--vary=workload.app.timeout=2s").status())
                 .isEqualTo(1);
         assertThat(points().getFirst().confirmation().missed()).isPositive();
+    }
+
+    @Test
+    void repeatedRunsOfAnotherVersionPassOnlyWithTheirResult() throws IOException {
+        execute("run", SOUND, "--repeat=2", out());
+        Path plan = folder.resolve("study/study.json");
+        Files.writeString(plan, Files.readString(plan).replace(ProgramVersion.NUMBER, "0.14.0"));
+        assertThat(execute("run", SOUND, "--repeat=2", out()).status()).isZero();
+
+        Files.delete(json());
+        Outcome outcome = execute("run", SOUND, "--repeat=2", out());
+
+        assertThat(outcome.status()).isEqualTo(1);
+        assertThat(outcome.printed()).contains("2 of 2 stored runs passed, but no stored confirmation covers");
     }
 
     @Test
