@@ -54,7 +54,10 @@ public final class CheckCommand implements Callable<Integer> {
             description = "Override a scenario value or model parameter. Repeatable.")
     private List<String> overrides = List.of();
 
-    @Option(names = "--json", paramLabel = "F", description = "Write the errors, warnings, missing facts and listed defaults as JSON.")
+    @Option(
+            names = "--json",
+            paramLabel = "F",
+            description = "Write the errors, warnings, missing facts and listed defaults as JSON.")
     private Path json;
 
     @Option(names = "--quiet", description = "Print nothing for valid scenarios.")
@@ -98,7 +101,13 @@ public final class CheckCommand implements Callable<Integer> {
                 }
             }
             return new CheckedFile(
-                    SharedText.path(file, files), scenario.name(), true, List.of(), scenario.assumed(), missing, defaults);
+                    SharedText.path(file, files),
+                    scenario.name(),
+                    true,
+                    List.of(),
+                    scenario.assumed(),
+                    missing,
+                    defaults);
         } catch (InvalidScenario e) {
             PrintWriter err = spec.commandLine().getErr();
             e.problems().forEach(problem -> Output.error(err, problem.toString()));
@@ -106,7 +115,8 @@ public final class CheckCommand implements Callable<Integer> {
                     .map(each -> new Problem(
                             SharedText.path(each.file(), files), each.line(), each.column(), each.message()))
                     .toList();
-            return new CheckedFile(SharedText.path(file, files), null, false, problems, List.of(), List.of(), List.of());
+            return new CheckedFile(
+                    SharedText.path(file, files), null, false, problems, List.of(), List.of(), List.of());
         }
     }
 }

@@ -69,8 +69,9 @@ public final class DiffCommand implements Callable<Integer> {
     @Option(
             names = "--repeat",
             paramLabel = "N",
-            description = "Replications of each scenario, paired by seed. Default: the scenario's 'repeat', and at least"
-                    + " 20 if two scenarios differ and neither states 'repeat: 1'.")
+            description =
+                    "Replications of each scenario, paired by seed. Default: the scenario's 'repeat', and at least"
+                            + " 20 if two scenarios differ and neither states 'repeat: 1'.")
     private Integer repeat;
 
     @Mixin
@@ -132,7 +133,8 @@ public final class DiffCommand implements Callable<Integer> {
         }
         RunResult first = result(a);
         RunResult second = result(b);
-        Scenario given = isResult(a) && isResult(b) ? null : entry(isResult(a) ? b : a).scenario();
+        Scenario given =
+                isResult(a) && isResult(b) ? null : entry(isResult(a) ? b : a).scenario();
         ComparisonBasis basis = given != null && allowsPairs(given)
                 ? pairing.simulated(first, second, given)
                 : pairing.stored(first, second);

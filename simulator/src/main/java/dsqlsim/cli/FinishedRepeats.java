@@ -79,9 +79,8 @@ record FinishedRepeats(Study study, Path folder) {
                     .flatMap(each -> original(each, result))
                     .or(() -> original(folder.resolve("result.json"), result));
             // The batches hold only the stated runs, so only the original result knows their confirmation.
-            Confirmation confirmation = original.isPresent()
-                    ? ResultJson.read(original.get()).confirmation()
-                    : runs.confirmation();
+            Confirmation confirmation =
+                    original.isPresent() ? ResultJson.read(original.get()).confirmation() : runs.confirmation();
             Optional<ConfirmedLimit> unmet = Optional.ofNullable(confirmation).flatMap(Confirmation::deciding);
             boolean missed = runs.missed() > 0 || unmet.isPresent();
             int status = runs.failed() > 0

@@ -127,7 +127,8 @@ final class LongRun {
                     : new WorkEstimate(each, ScaleModel.NONE).whole(each.durationNanos() / 1e9);
             double budget = SeedTest.budget(each) / EVENTS_PER_SECOND;
             stated += study.points() * run * runs / 2;
-            boolean judged = !(each.objectives().isEmpty() && each.expectations().isEmpty());
+            boolean judged =
+                    !(each.objectives().isEmpty() && each.expectations().isEmpty());
             if (judged && SweepConfirmation.appliesTo(plan)) {
                 double point = Math.min(budget, (Confirmation.ENOUGH_RUNS - runs) * run);
                 further += Math.min(study.points() * point, SweepConfirmation.MOST_BUDGETS * budget) / 2;

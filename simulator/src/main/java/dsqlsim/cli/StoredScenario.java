@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param row the argument of {@code --as}; null without that option
  * @param without the arguments of {@code --without}
  */
-record StoredScenario(Scenario written, Scenario scenario, @Nullable String row, List<String> without) {
+record StoredScenario(
+        Scenario written, Scenario scenario, @Nullable String row, List<String> without) {
 
     /** Returns empty for a drill, for a result of another model, and if this release cannot read the scenario. */
     static Optional<StoredScenario> of(RunResult result, GoverningOptions options) {
@@ -38,16 +39,17 @@ record StoredScenario(Scenario written, Scenario scenario, @Nullable String row,
             return Optional.empty();
         }
         String row = argument(result, "--as").orElse(null);
-        List<String> without =
-                argument(result, "--without").map(each -> List.of(each.split(","))).orElse(List.of());
+        List<String> without = argument(result, "--without")
+                .map(each -> List.of(each.split(",")))
+                .orElse(List.of());
         return new ComparedOption(row)
                 .tryApplyTo(written, options)
                 .map(each -> new StoredScenario(written, each, row, without));
     }
 
     private static Optional<String> argument(RunResult result, String option) {
-        Matcher found =
-                Pattern.compile(" " + option + " '?([^ ']+)").matcher(result.run().reproduce());
+        Matcher found = Pattern.compile(" " + option + " '?([^ ']+)")
+                .matcher(result.run().reproduce());
         return found.find() ? Optional.of(found.group(1)) : Optional.empty();
     }
 
@@ -62,6 +64,8 @@ record StoredScenario(Scenario written, Scenario scenario, @Nullable String row,
     Scenario replication(long seed, int number) {
         return without.isEmpty()
                 ? scenario
-                : new SeededScenario("", scenario, seed).control(without, number).scenario();
+                : new SeededScenario("", scenario, seed)
+                        .control(without, number)
+                        .scenario();
     }
 }

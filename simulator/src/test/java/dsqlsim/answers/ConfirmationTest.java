@@ -216,7 +216,6 @@ class ConfirmationTest {
                 .isGreaterThan(10);
     }
 
-
     @Test
     @Tag("long")
     void aRepeatedRunSaysIfTheShareTestWouldPass() throws Exception {

@@ -43,15 +43,23 @@ class CorrectedInputsTest {
     @CsvSource({"0.5, UNKNOWN", "1.5, MET", "-0.5, MISSED"})
     void aLimitBetweenTheFiguresOfTwoRunsIsUnknown(double part, Verdict verdict) throws Exception {
         String text = text("objective-between-two-figures");
-        FaultResult lax = new LoggedRun(text + UserSystem.objectives("rto: 1h")).result.faults().getFirst();
+        FaultResult lax = new LoggedRun(text + UserSystem.objectives("rto: 1h"))
+                .result
+                .faults()
+                .getFirst();
         MeasuredRange range = lax.findings().evidence().rto();
         long millis = Math.round(1000 * (range.least() + part * (range.most() - range.least())));
-        FaultResult strict = new LoggedRun(text + UserSystem.objectives("rto: " + millis + "ms")).result.faults().getFirst();
+        FaultResult strict = new LoggedRun(text + UserSystem.objectives("rto: " + millis + "ms"))
+                .result
+                .faults()
+                .getFirst();
         RunResult expected = new LoggedRun(text + "expect: [rto <= " + millis + "ms during first]").result;
 
         assertThat(range.most() - range.least()).isBetween(0.01, 1.0);
         assertThat(strict.rto()).isEqualTo(lax.rto());
-        assertThat(strict.objective().rtoVerdict()).isEqualTo(verdict).isEqualTo(expected.expectations().getFirst().verdict());
+        assertThat(strict.objective().rtoVerdict())
+                .isEqualTo(verdict)
+                .isEqualTo(expected.expectations().getFirst().verdict());
     }
 
     @Test

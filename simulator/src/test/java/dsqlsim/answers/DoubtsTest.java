@@ -64,7 +64,8 @@ class DoubtsTest {
     void aDoubtWithholdsThePassUntilItsStepDecides(String name, WarningKind kind, String step, Verdict decided)
             throws IOException {
         // Further seeds would send the requests that this seed lacks.
-        RunOutcome outcome = Dsqlsim.yaml(kind == WarningKind.SILENT_TYPE ? OneSeed.scenario(text(name)) : text(name)).run();
+        RunOutcome outcome = Dsqlsim.yaml(kind == WarningKind.SILENT_TYPE ? OneSeed.scenario(text(name)) : text(name))
+                .run();
         RunResult result = outcome.result();
 
         assertThat(VerdictRules.verdict(result)).isEqualTo(Verdict.UNKNOWN);

@@ -62,7 +62,8 @@ class EqualLimitsTest implements AnswerProperty {
 
     @Test
     void aHarmlessFaultPassesALimitOnEndpoints() throws Exception {
-        RunResult result = run(LATE + "expect: [endpoint-rto == 0s]", List.of("duration=40s", "faults.0.load.factor=x1.1"));
+        RunResult result =
+                run(LATE + "expect: [endpoint-rto == 0s]", List.of("duration=40s", "faults.0.load.factor=x1.1"));
         assertThat(result.expectations().getFirst().verdict()).isEqualTo(Verdict.MET);
     }
 

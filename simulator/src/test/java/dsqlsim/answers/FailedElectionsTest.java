@@ -43,8 +43,7 @@ class FailedElectionsTest {
     @Test
     void theReportNamesRepeatedFailures() throws InvalidScenario {
         // The votes travel for much of the range in which candidates retry.
-        LoggedRun run =
-                new LoggedRun(SYSTEM, "seed=2", "duration=30s", "network.zone=80ms", "adjudicator.lease=900ms");
+        LoggedRun run = new LoggedRun(SYSTEM, "seed=2", "duration=30s", "network.zone=80ms", "adjudicator.lease=900ms");
         long epoch = run.result.events().stream()
                 .filter(each -> each.type().equals(EventTypes.LEADER_ELECTED) && each.at() > 1)
                 .findFirst()
@@ -62,7 +61,8 @@ class FailedElectionsTest {
     void anElectionThatSucceedsIsNoFailure() throws InvalidScenario {
         RunResult result = new LoggedRun(SYSTEM, "adjudicator.election-timeout=1500ms..3s").result;
 
-        assertThat(Summarizer.summaryOf(result).timeline()).noneMatch(each -> each.text().contains("election of"));
+        assertThat(Summarizer.summaryOf(result).timeline())
+                .noneMatch(each -> each.text().contains("election of"));
         assertThat(Summarizer.summaryOf(result).cause().getFirst()).doesNotContain("fails", "fail repeatedly");
     }
 }

@@ -52,7 +52,8 @@ class TwentySeedsTest {
             faults: [{id: f, at: 5s, crash: {role: adjudicator-leader, shard: 0}}]
             """;
 
-    private static final String RANDOM_CRASHES = "faults: [{id: dice, at: 10s, for: 20s, random: {kinds: [crash], mtbf: 20s, mttr: 20s}}]\n";
+    private static final String RANDOM_CRASHES =
+            "faults: [{id: dice, at: 10s, for: 20s, random: {kinds: [crash], mtbf: 20s, mttr: 20s}}]\n";
 
     private static RunResult result(String text) {
         return Dsqlsim.yaml(text).run().result();
@@ -109,7 +110,7 @@ class TwentySeedsTest {
     @Test
     void theObjectiveOfARandomFaultThatSparesTheFirstSeedIsConfirmed() {
         RunResult result = result(AURORA + RANDOM_CRASHES + "objectives: {rto: 2s}\nseed: 7");
-assertThat(result.faults()).isEmpty();
+        assertThat(result.faults()).isEmpty();
         assertThat(result.verdictOn(new StatedLimit(LimitForm.RTO, "dice"))).isEqualTo(Verdict.MISSED);
         assertThat(PassStatus.of(result)).isEqualTo(PassStatus.FAIL);
     }
@@ -156,8 +157,10 @@ assertThat(result.faults()).isEmpty();
         ConfirmedLimit found = result.confirmation().limits().getFirst();
         assertThat(PassStatus.of(result)).isEqualTo(PassStatus.UNKNOWN);
         assertThat(found.missed()).isZero();
-        assertThat(Judge.of(result).reasons().toString()).contains("measure.confirm-budget to " + found.decidingBudget());
-        assertThat(PassStatus.of(result(text + "settings: {measure.confirm-budget: " + found.decidingBudget() + "}"))).isEqualTo(PassStatus.PASS);
+        assertThat(Judge.of(result).reasons().toString())
+                .contains("measure.confirm-budget to " + found.decidingBudget());
+        assertThat(PassStatus.of(result(text + "settings: {measure.confirm-budget: " + found.decidingBudget() + "}")))
+                .isEqualTo(PassStatus.PASS);
     }
 
     @Test
@@ -165,7 +168,11 @@ assertThat(result.faults()).isEmpty();
         String text = DSQL + "objectives: {rto: 20s, rpo: 0s}\nexpect: [throughput > 1000/s]";
         List<String> rows = CommandAnswer.of(text, "run").text().lines().toList();
         assertThat(String.join(" ", rows).replaceAll("\\s+", " ")).containsOnlyOnce("one seed");
-        assertThat(rows).filteredOn(each -> each.startsWith("RPO")).singleElement().asString().contains("PASS");
+        assertThat(rows)
+                .filteredOn(each -> each.startsWith("RPO"))
+                .singleElement()
+                .asString()
+                .contains("PASS");
     }
 
     /** The fault lasts about as long as the timer that detects it, so the seeds have two outcomes. */
@@ -183,18 +190,29 @@ assertThat(result.faults()).isEmpty();
                     workload: [{name: app, arrivals: %s/s, transactions: {reads: 1, writes: 1}, timeout: %ds}]
                     faults: [{at: 10s, for: %dms, %s}]
                     """.formatted(
-                            dsql ? "dsql-multi-region, regions: [us-east-1, us-east-2], shards: 1" : "aurora-multi-az, regions: [us-east-1]",
+                            dsql
+                                    ? "dsql-multi-region, regions: [us-east-1, us-east-2], shards: 1"
+                                    : "aurora-multi-az, regions: [us-east-1]",
                             dsql ? choices.any("10", "40") : choices.any("10", "100", "500"),
                             choices.between(1, 5),
                             dsql ? choices.between(2500, 3000) : choices.between(2000, 4000),
                             dsql ? "partition: {isolate: [us-east-1]}" : "pause: {role: writer}"));
-            String limit = choices.any("objectives: {rto: %ds}", "expect: [rto <= %ds]").formatted(choices.between(6, 15));
+            String limit = choices.any("objectives: {rto: %ds}", "expect: [rto <= %ds]")
+                    .formatted(choices.between(6, 15));
             List<RunResult> runs = seeds(text + limit, number, 30);
-            List<RunResult> lucky = runs.stream().filter(each -> PassStatus.of(each) == PassStatus.PASS).toList();
-            long missed = runs.stream().filter(each -> PassStatus.of(each) == PassStatus.FAIL).count();
-            List<RunResult> tried = missed < 0.3 * runs.size() ? List.of() : lucky.stream().limit(3).toList();
+            List<RunResult> lucky = runs.stream()
+                    .filter(each -> PassStatus.of(each) == PassStatus.PASS)
+                    .toList();
+            long missed = runs.stream()
+                    .filter(each -> PassStatus.of(each) == PassStatus.FAIL)
+                    .count();
+            List<RunResult> tried = missed < 0.3 * runs.size()
+                    ? List.of()
+                    : lucky.stream().limit(3).toList();
             long passes = tried.stream()
-                    .filter(each -> PassStatus.of(result(text + limit + "\nseed: " + each.run().seed())) == PassStatus.PASS)
+                    .filter(each -> PassStatus.of(result(
+                                    text + limit + "\nseed: " + each.run().seed()))
+                            == PassStatus.PASS)
                     .count();
             Rate.atMost(0.02, "lucky seeds of a timer that pass", passes, tried.size());
         }
@@ -208,24 +226,34 @@ assertThat(result.faults()).isEmpty();
         for (int number : Campaign.seeds(1)) {
             FeatureChoices choices = new FeatureChoices(number, Map.of());
             OrdinarySystem system = OrdinarySystems.generate(number);
-            Map<String, String> keys = new TreeMap<>(system.workloads().getFirst().keys());
+            Map<String, String> keys =
+                    new TreeMap<>(system.workloads().getFirst().keys());
             List.of("clients", "connections", "client").forEach(keys::remove);
             keys.put("keys", "{space: 1000000}");
             keys.put("arrivals", choices.any("10", "50", "200", "1000", "5000") + "/s");
-            String text = Campaign.input("scenario.yaml", system.withWorkloads(List.of(new OrdinarySystem.Load(keys))).text().replaceFirst("seed: \\d+\n", ""));
+            String text = Campaign.input(
+                    "scenario.yaml",
+                    system.withWorkloads(List.of(new OrdinarySystem.Load(keys)))
+                            .text()
+                            .replaceFirst("seed: \\d+\n", ""));
             String metric = choices.any("rto", "rto", "availability", "latency.transaction.p99");
-            List<Double> figures = seeds(text, number, 3).stream().map(each -> each.metrics().get(metric)).toList();
+            List<Double> figures = seeds(text, number, 3).stream()
+                    .map(each -> each.metrics().get(metric))
+                    .toList();
             if (figures.stream().anyMatch(Objects::isNull)) {
                 continue;
             }
             String line = metric.equals("availability")
                     ? "availability >= %.4f".formatted(Math.max(0, Math.min(0.99, 2 * Collections.min(figures) - 1)))
-                    : "%s <= %.0fms".formatted(metric, 2000 * Math.max(Collections.max(figures), metric.equals("rto") ? 2 : 0.05));
+                    : "%s <= %.0fms"
+                            .formatted(
+                                    metric, 2000 * Math.max(Collections.max(figures), metric.equals("rto") ? 2 : 0.05));
             RunResult result = result(text + "expect: [" + line + "]\nseed: " + 1000L * number);
             // A first run that verifies nothing gets no further seed.
             if (result.confirmation() != null) {
                 boolean passes = result.confirmation().verdict() == Verdict.MET;
-                System.out.println(number + " " + keys.get("arrivals") + " " + line + ": " + result.confirmation().limits());
+                System.out.println(number + " " + keys.get("arrivals") + " " + line + ": "
+                        + result.confirmation().limits());
                 Rate.atLeast(0.95, "limits with twofold room that pass", passes ? 1 : 0, 1);
             }
         }

@@ -140,7 +140,8 @@ class MissingFactsTest {
 
         assertThat(answer.status).isZero();
         assertThat(answer.out.replaceAll("\\s+", " "))
-                .contains("default: application.health-check = uniform(35s, 65s) can exceed the RTO of 60 s for 'zone'");
+                .contains(
+                        "default: application.health-check = uniform(35s, 65s) can exceed the RTO of 60 s for 'zone'");
     }
 
     /** Executes a command on a scenario. Semicolons separate its words. */

@@ -147,8 +147,8 @@ public final class JUnitReport {
 
     /** The fault can have occurred in other runs, which then decide the verdict. */
     private static JUnitCase ofAbsentFault(RunResult result, LimitResult half) {
-        String name = half.limit().kind() + " of " + half.limit().subject() + " at most "
-                + Figures.duration(half.bound());
+        String name =
+                half.limit().kind() + " of " + half.limit().subject() + " at most " + Figures.duration(half.bound());
         String message = (half.verdict() == Verdict.UNKNOWN ? "Not verified. " : "")
                 + (half.verdict() == Verdict.MISSED ? "Another seed misses it. " : "")
                 + "The fault did not occur with seed " + result.run().seed() + ".";

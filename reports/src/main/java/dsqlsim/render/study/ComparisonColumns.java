@@ -102,7 +102,8 @@ public final class ComparisonColumns {
     public boolean hasFaults() {
         return comparison.results().stream().anyMatch(each -> !each.faults().isEmpty())
                 || comparison.worst().stream()
-                        .anyMatch(each -> each.findings() != null && each.findings().downtime() != null);
+                        .anyMatch(each ->
+                                each.findings() != null && each.findings().downtime() != null);
     }
 
     /** False if there is no objective, and no fault caused downtime or data loss. Errors then replace RTO and data loss. */

@@ -47,7 +47,8 @@ public final class DiffReport {
     private static final Pattern MIXED = Pattern.compile("(availability|[^( ]*\\.(p\\d|mean|max)).*");
 
     private static final List<String> SERVICE = List.of("rto", "throughput");
-    private static final List<MetricName> ABORT_COUNTS = List.of(MetricName.ABORTED_OCC, MetricName.ABORTED_DEADLOCK, MetricName.ABORTS_ON);
+    private static final List<MetricName> ABORT_COUNTS =
+            List.of(MetricName.ABORTED_OCC, MetricName.ABORTED_DEADLOCK, MetricName.ABORTS_ON);
 
     private final Diff diff;
     private final DiffOutcome outcome;
@@ -151,7 +152,9 @@ public final class DiffReport {
                 .filter(each -> each.decisive() && (SERVICE.contains(each.name()) || each.equals(outcome.downtime())))
                 .map(JudgedChange::change)
                 .toList();
-        judged.removeIf(each -> MetricKey.parse(each.name()).filter(key -> ABORT_COUNTS.contains(key.name())).isPresent()
+        judged.removeIf(each -> MetricKey.parse(each.name())
+                        .filter(key -> ABORT_COUNTS.contains(key.name()))
+                        .isPresent()
                 && ofService.stream().anyMatch(kind -> kind != each.change()));
         return judged;
     }

@@ -476,8 +476,10 @@ public final class Summarizer {
         sentences.addAll(replays(outage));
         Optional.ofNullable(OutageCause.waitOf(outage.time()))
                 .map(DecidingWait::activeLeaders)
-                .ifPresent(each -> sentences.add("The model puts leaders in a region without clients. With all leaders in"
-                        + " the active one, as the DSQL paper places them (" + values(each) + ")" + outcome(each)));
+                .ifPresent(
+                        each -> sentences.add("The model puts leaders in a region without clients. With all leaders in"
+                                + " the active one, as the DSQL paper places them (" + values(each) + ")"
+                                + outcome(each)));
         sentences.addAll(timers.ofCause());
         if (outage.cause().isPresent() && outage.causes().stream().anyMatch(WorstOutage::missesRto)) {
             sentences.add("To test remedies, run 'dsqlsim assess'.");

@@ -40,9 +40,10 @@ public final class Shapes {
 
     /** One of some names, or any region of AWS. */
     public static Shape<String> anyRegion(List<String> names) {
-        Shape<String> any = region(Stream.concat(names.stream(), AwsRegion.all().stream().map(AwsRegion::name))
-                .distinct()
-                .toList());
+        Shape<String> any =
+                region(Stream.concat(names.stream(), AwsRegion.all().stream().map(AwsRegion::name))
+                        .distinct()
+                        .toList());
         String expected = Shape.known(names).expected() + " or another region that 'dsqlsim regions' lists";
         return new Shape<>(any.kind(), expected, any.read(), any.fallback(), any.schema(), any.words());
     }

@@ -156,12 +156,15 @@ public record Geography(List<Region> regions, int witness, List<String> clientRe
 
     /** Returns the places of the database, without the {@link #clientRegions}. */
     public Geography database() {
-        return clientRegions.isEmpty() ? this : new Geography(regions.subList(0, Math.max(fullRegions(), witness + 1)), witness);
+        return clientRegions.isEmpty()
+                ? this
+                : new Geography(regions.subList(0, Math.max(fullRegions(), witness + 1)), witness);
     }
 
     /** Returns the places of the database with clients in some regions. A region that the database lacks gets three zones. */
     public Geography withClientsIn(List<String> names) {
-        List<String> remote = names.stream().filter(each -> !isFullRegion(each)).distinct().toList();
+        List<String> remote =
+                names.stream().filter(each -> !isFullRegion(each)).distinct().toList();
         List<Region> all = new ArrayList<>(database().regions);
         remote.stream().filter(each -> !each.equals(witnessName())).forEach(each -> all.add(Region.of(each, 3)));
         return new Geography(all, witness, remote);

@@ -231,7 +231,8 @@ final class Reading extends Cursor {
     public List<String> peek(String... path) {
         Stream<Node> found = node.stream();
         for (String key : path) {
-            found = found.flatMap(each -> each instanceof SequenceNode list ? list.getValue().stream() : Stream.of(each))
+            found = found.flatMap(
+                            each -> each instanceof SequenceNode list ? list.getValue().stream() : Stream.of(each))
                     .flatMap(each -> each instanceof MappingNode map ? map.getValue().stream() : Stream.empty())
                     .filter(entry -> pass.key(entry).equals(key))
                     .map(NodeTuple::getValueNode);

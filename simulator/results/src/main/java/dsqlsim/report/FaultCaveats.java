@@ -107,7 +107,9 @@ public record FaultCaveats(FaultResult fault, RunRole role, boolean failureInten
     }
 
     boolean isUntested() {
-        return role == RunRole.ALONE && fault.noEffect() != null && !fault.findings().evidence().has(EvidenceGap.SPARED_SEED);
+        return role == RunRole.ALONE
+                && fault.noEffect() != null
+                && !fault.findings().evidence().has(EvidenceGap.SPARED_SEED);
     }
 
     /** A study can judge an objective in a longer run, but it judges an expectation in the run as written. */

@@ -26,7 +26,8 @@ public record SummedDowntime(double seconds, boolean open, boolean exceedsRto, b
 
     /** Compares the first runs of two series. */
     public static Optional<JudgedChange> change(Significance test, double tolerance) {
-        return change(test, tolerance, ofFirst(test.a().first()), ofFirst(test.b().first()));
+        return change(
+                test, tolerance, ofFirst(test.a().first()), ofFirst(test.b().first()));
     }
 
     private static List<SummedDowntime> ofFirst(RunResult run) {

@@ -205,7 +205,8 @@ public final class FaultExperiments {
         boolean follows = repeated.charges().anyMatch(each -> each.outage().from() > laterNanos);
         long addedNanos = repeated.provenNanos() - measured.provenNanos();
         if (follows && addedNanos > 0 && addedNanos <= plan.faults().get(fault).withinNanos()) {
-            // Any change of the timing can cause so small a difference, so either run can show the fault's own downtime.
+            // Any change of the timing can cause so small a difference, so either run can show the fault's own
+            // downtime.
             return repeated.orAsShortAs(measured, later(fault).nextSetBit(0));
         }
         return follows && (undecided || repeated.isWorseThan(measured)) ? repeated : measured;

@@ -87,7 +87,8 @@ public record LimitMeter(Measures measures) {
             return LimitEvidence.of(limit, Objects.requireNonNullElse(figure.value(), range.most()), range);
         }
         LimitEvidence evidence = LimitEvidence.of(limit, figure.value(), range).worded(figure.found(), figure.doubt());
-        // The words of an open outage give a lower bound. They do not explain an unknown verdict if that bound is a miss.
+        // The words of an open outage give a lower bound. They do not explain an unknown verdict if that bound is a
+        // miss.
         boolean explained = figure.doubt() == ExpectationDoubt.NO_RECOVERY
                 && (figure.range() == null || limit.holds(figure.range().least()));
         if (compared == Verdict.MISSED || explained) {

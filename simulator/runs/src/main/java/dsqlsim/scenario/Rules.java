@@ -50,7 +50,9 @@ public final class Rules {
         this.scenario = scenario;
         Topology whole = scenario.topology();
         boolean dsql = whole.design().family() == Family.DSQL;
-        topology = dsql && !whole.design().span().several() ? whole.home() : whole.in(whole.places().database());
+        topology = dsql && !whole.design().span().several()
+                ? whole.home()
+                : whole.in(whole.places().database());
         new RegionRule(scenario)
                 .unknownPair()
                 .ifPresent(pair -> broken.add(new BrokenRule(
@@ -393,7 +395,9 @@ public final class Rules {
 
         private List<String> dsqlRegions() {
             Topology topology = scenario.topology();
-            return topology.design().span().witness() ? topology.places().database().regionNames() : regions.subList(0, 1);
+            return topology.design().span().witness()
+                    ? topology.places().database().regionNames()
+                    : regions.subList(0, 1);
         }
 
         /** Returns a clause if AWS offers no such DSQL cluster in one of these regions. */

@@ -142,7 +142,10 @@ public final class Route53 {
         // A region without an endpoint has no page, but it has the sites of its clients.
         Node origin = from < pages.length
                 ? pages[from]
-                : world.nodes().stream().filter(each -> each.region == from).findFirst().orElseThrow();
+                : world.nodes().stream()
+                        .filter(each -> each.region == from)
+                        .findFirst()
+                        .orElseThrow();
         return from == to ? 0 : 1 + world.nominalDelay(origin, pages[to]);
     }
 

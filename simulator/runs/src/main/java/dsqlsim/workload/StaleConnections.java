@@ -205,7 +205,9 @@ final class StaleConnections {
                     WarningKind.POOL_PROBLEM,
                     at.spec().name() + ": transactions waited up to " + waited / SECOND_NANOS
                             + " s on dead connections. Set a "
-                            + (at.spec().timeoutNanos() == WorkloadSpec.NONE ? "timeout, or a shorter" : "shorter timeout or")
+                            + (at.spec().timeoutNanos() == WorkloadSpec.NONE
+                                    ? "timeout, or a shorter"
+                                    : "shorter timeout or")
                             + " connections.dead-after."));
         }
         if (keptBroken) {

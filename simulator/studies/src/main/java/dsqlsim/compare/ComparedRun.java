@@ -78,9 +78,7 @@ final class ComparedRun {
     /** Returns the effect of a run after replays of the same size have tested its cause. */
     static RunEffect testedEffect(Task task, RunResult result) {
         Scenario real = task.strike().scenario();
-        String region = real.serviceRegions().size() == 1
-                ? null
-                : task.strike().region();
+        String region = real.serviceRegions().size() == 1 ? null : task.strike().region();
         RunResult tested = CauseReplay.testShortened(
                 result,
                 real,

@@ -60,7 +60,9 @@ record RegionMove(Geography geography, Map<String, String> successors, boolean k
     List<ScheduledOrder> operations(Scenario scenario) {
         List<ScheduledOrder> afterAlarms = OperatorPolicy.stepsAfterAlarms(scenario);
         return scenario.around().operations().stream()
-                .filter(each -> keepsOrders || afterAlarms.contains(each) || Clusters.ACTIONS.contains(each.order().action()))
+                .filter(each -> keepsOrders
+                        || afterAlarms.contains(each)
+                        || Clusters.ACTIONS.contains(each.order().action()))
                 .map(this::moved)
                 .toList();
     }
@@ -68,7 +70,7 @@ record RegionMove(Geography geography, Map<String, String> successors, boolean k
     /** The life of clusters stays in its regions. */
     private ScheduledOrder moved(ScheduledOrder step) {
         Order order = step.order();
-        if (Clusters.ACTIONS.contains(order.action())  || !keepsOrders) {
+        if (Clusters.ACTIONS.contains(order.action()) || !keepsOrders) {
             return step;
         }
         Map<String, String> parameters = new LinkedHashMap<>(order.parameters());

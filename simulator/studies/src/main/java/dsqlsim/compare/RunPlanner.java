@@ -82,7 +82,8 @@ final class RunPlanner {
         }
         return runs.stream()
                 .filter(each -> each.task().replication() == 0
-                        && (each.detail().affected() || each.task().lacksFault(each.detail().faults()))
+                        && (each.detail().affected()
+                                || each.task().lacksFault(each.detail().faults()))
                         && each.sample().verdict() != null)
                 .toList();
     }

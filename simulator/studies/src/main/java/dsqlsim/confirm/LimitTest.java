@@ -138,8 +138,9 @@ final class LimitTest {
                 Objects.requireNonNullElse(verdict, Verdict.UNKNOWN),
                 basis,
                 readings.size(),
-// One short run can miss a steady figure, so its miss is no reason against the limit.
-isPooled() && !pooled ? 0 : count(Verdict.MISSED), count(Verdict.UNKNOWN),
+                // One short run can miss a steady figure, so its miss is no reason against the limit.
+                isPooled() && !pooled ? 0 : count(Verdict.MISSED),
+                count(Verdict.UNKNOWN),
                 none ? null : figures.getFirst().unit(),
                 none ? null : Collections.min(values),
                 none ? null : Collections.max(values),

@@ -108,7 +108,8 @@ public final class PairedSeeds {
         Long deciding =
                 pairs == PAIRS ? null : roundedUp(BUDGET_MARGIN * (PAIRS - given) * eventsPerPair(statedEvents));
         List<Integer> listed = IntStream.range(0, pairs)
-                .filter(i -> runsA.get(i).downtime.isPresent() && runsB.get(i).downtime.isPresent())
+                .filter(i -> runsA.get(i).downtime.isPresent()
+                        && runsB.get(i).downtime.isPresent())
                 .boxed()
                 .toList();
         return new PairedRuns(

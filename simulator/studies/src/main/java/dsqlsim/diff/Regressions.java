@@ -175,8 +175,7 @@ public final class Regressions {
         List<Map<String, Double>> runs = new ArrayList<>();
         for (Map<String, Double> stored : result.metricsByReplication()) {
             Map<String, Double> run = new LinkedHashMap<>(summary.runs() == 1 ? summary.addedTo(stored) : stored);
-            run.entrySet()
-                    .removeIf(each -> each.getValue() == null && !canBeEndless(each.getKey()));
+            run.entrySet().removeIf(each -> each.getValue() == null && !canBeEndless(each.getKey()));
             result.replications().scalars().stream()
                     .filter(each -> each.unit() != null && each.never() == 0 && stored.get(each.name()) == null)
                     .forEach(each -> run.remove(each.name()));
@@ -208,7 +207,10 @@ public final class Regressions {
     }
 
     private static boolean canBeEndless(String metric) {
-        return MetricKey.parse(metric).map(MetricKey::name).filter(List.of(MetricName.RTO, MetricName.ENDPOINT_RTO, MetricName.CATCH_UP)::contains).isPresent();
+        return MetricKey.parse(metric)
+                .map(MetricKey::name)
+                .filter(List.of(MetricName.RTO, MetricName.ENDPOINT_RTO, MetricName.CATCH_UP)::contains)
+                .isPresent();
     }
 
     /** Returns the later name of a metric. */
@@ -240,13 +242,16 @@ public final class Regressions {
         if (directed) {
             compared++;
         }
-        directed &= metric.key().name() != MetricName.COMMIT_WAIT || reachesClients(name) || reachesClients(COMMIT_WAIT + "mean");
+        directed &= metric.key().name() != MetricName.COMMIT_WAIT
+                || reachesClients(name)
+                || reachesClients(COMMIT_WAIT + "mean");
         boolean byChance = backlog.explains(name);
         int trend =
                 byChance || followsLength(metric) || (name.equals("cost") && dependsOnSize()) ? 0 : test.trend(name);
         boolean open = a.isOpen(name) || b.isOpen(name);
         double slack = List.of("s", "share").contains(metric.unit().symbol()) ? 0.001 : 1;
-        double tolerated = metric.key().kind() == MetricKind.DATA_LOSS ? 0 : Math.max(slack, tolerance * Math.abs(a.mean(name)));
+        double tolerated =
+                metric.key().kind() == MetricKind.DATA_LOSS ? 0 : Math.max(slack, tolerance * Math.abs(a.mean(name)));
         // An endpoint that stays down does no harm if its clients have left.
         boolean unrecovered = a.isOpen(name) != b.isOpen(name) && metric.key().name() != MetricName.ENDPOINT_RTO;
         boolean large = (unrecovered && trend != 0) || trend * (b.mean(name) - a.mean(name)) > tolerated;
@@ -264,7 +269,8 @@ public final class Regressions {
         return test.a().isOpen("rto")
                 && test.b().isOpen("rto")
                 && before.run().simulated() != now.run().simulated()
-                && metric.key().kind() != MetricKind.DATA_LOSS && metric.key().name() != MetricName.RTO;
+                && metric.key().kind() != MetricKind.DATA_LOSS
+                && metric.key().name() != MetricName.RTO;
     }
 
     /** Returns true if the commit latency shows half of a change in the commit wait. A faster journal only starts that wait earlier. */

@@ -143,7 +143,9 @@ public final class FailureRun {
         if (verdict == Verdict.MET && !CopyDoubt.after(limits).isEmpty()) {
             return false;
         }
-        if (verdict == Verdict.UNKNOWN && !request.isFullSize() && limits.quotas().burst() >= 1) {
+        if (verdict == Verdict.UNKNOWN
+                && !request.isFullSize()
+                && limits.quotas().burst() >= 1) {
             return false; // Chance can use up a small burst allowance, and that raises a doubt.
         }
         Optional<Scenario> otherLimits = verdict == Verdict.MET

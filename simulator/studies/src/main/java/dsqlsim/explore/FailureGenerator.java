@@ -234,7 +234,10 @@ final class FailureGenerator implements SystemFailures {
     private int rank(Fault fault) {
         List<Target> targets = fault.action().targets();
         Target first = targets.get(0);
-        if (targets.size() == 1 && first.isPlace() && first.zone() == null && system.serviceRegions().contains(first.region())) {
+        if (targets.size() == 1
+                && first.isPlace()
+                && first.zone() == null
+                && system.serviceRegions().contains(first.region())) {
             return 0;
         }
         boolean writer = first.isPlace() ? places.zoneName(0, 0).equals(first.zone()) : first.pick() < 0;

@@ -37,10 +37,14 @@ record PortedClients(Scenario original, Architecture to, List<String> regions) {
             } else if (needsFailover(routing)) {
                 addFailover(written.get(i), workload);
                 failover = true;
-            } else if (usesNearest(written.get(i), workload) && !routing.failover().isEmpty()) {
+            } else if (usesNearest(written.get(i), workload)
+                    && !routing.failover().isEmpty()) {
                 // Another endpoint can be the nearest one that serves, so the list needs the former one too.
                 section(written.get(i), "routing")
-                        .put("failover", Stream.concat(Stream.of(routing.home()), routing.failover().stream()).toList());
+                        .put(
+                                "failover",
+                                Stream.concat(Stream.of(routing.home()), routing.failover().stream())
+                                        .toList());
             }
             if (needsRetries(original, workload, to)) {
                 section(written.get(i), "retry")
@@ -88,9 +92,8 @@ record PortedClients(Scenario original, Architecture to, List<String> regions) {
                     .put("home", workload.routing().home());
         }
         String home = routing.has("home") ? workload.routing().home() : workload.region();
-        List<String> ordered = usesNearest(written, workload)
-                ? NearbyRegions.byDistance(home, regions, original.settings())
-                : regions;
+        List<String> ordered =
+                usesNearest(written, workload) ? NearbyRegions.byDistance(home, regions, original.settings()) : regions;
         routing.put(
                 "failover", ordered.stream().filter(each -> !each.equals(home)).toList());
     }
@@ -98,7 +101,8 @@ record PortedClients(Scenario original, Architecture to, List<String> regions) {
     /** Returns true for clients whose region has no endpoint, and whose routing names no home. */
     private boolean usesNearest(YamlMap written, WorkloadSpec workload) {
         return !regions.contains(workload.region())
-                && !(written.get("routing") instanceof YamlMap routing && (routing.has("home") || routing.has("weights")));
+                && !(written.get("routing") instanceof YamlMap routing
+                        && (routing.has("home") || routing.has("weights")));
     }
 
     private static YamlMap section(YamlMap parent, String key) {

@@ -36,8 +36,8 @@ record IdleLeaders(ReplayOverrides overrides, WaitReplays replays) {
             return Optional.empty();
         }
         String phase = OutageCause.waitOf(overrides.outage().time()).phase();
-        DecidingWait moved =
-                new DecidingWait(phase, null, PLACEMENT, affected.get().routing().home());
+        DecidingWait moved = new DecidingWait(
+                phase, null, PLACEMENT, affected.get().routing().home());
         replays.change(moved, false).ifPresent(each -> replays.replay(List.of(each)));
         return replays.outcome(moved, false).filter(overrides::isShortenedIn);
     }

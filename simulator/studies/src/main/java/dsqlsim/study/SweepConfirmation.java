@@ -106,9 +106,8 @@ public record SweepConfirmation(boolean makesRuns, Tasks tasks, PointProgress pr
         SortedMap<Integer, ConfirmedPoint> found = new TreeMap<>();
         for (int point : passing) {
             List<RunLimits> stated = runs.limits(point);
-            ConfirmedPoint further = store.confirmation(point)
-                    .flatMap(SweepConfirmation::parse)
-                    .orElse(null);
+            ConfirmedPoint further =
+                    store.confirmation(point).flatMap(SweepConfirmation::parse).orElse(null);
             if (further == null) {
                 SeedProgress seeds = progress.of(found.size() + 1, passing.size());
                 long granted = budget.grant(SeedTest.budget(study.scenario(point)));

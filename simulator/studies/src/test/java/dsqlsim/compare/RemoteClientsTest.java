@@ -168,7 +168,8 @@ class RemoteClientsTest {
         assertThat(hosted.failures())
                 .extracting(FailureRate::text)
                 .contains("region-outage eu-west-1", "zone-outage eu-west-1c");
-        assertThat(FailureCell.standard(external)).noneMatch(each -> each.label().contains("eu-west-1"));
+        assertThat(FailureCell.standard(external))
+                .noneMatch(each -> each.label().contains("eu-west-1"));
         assertThat(external.failures()).noneMatch(each -> each.text().contains("eu-west-1"));
     }
 
@@ -182,7 +183,9 @@ class RemoteClientsTest {
         List<StruckScenario> strikes = StruckScenario.of(Tiny.fit(global, "aurora-global"), false);
 
         assertThat(strikes).extracting(StruckScenario::region).containsExactly("us-east-1", "us-east-2", "us-west-2");
-        assertThat(strikes.getLast().scenario().faults()).extracting(Fault::kind).containsExactly("region-outage");
+        assertThat(strikes.getLast().scenario().faults())
+                .extracting(Fault::kind)
+                .containsExactly("region-outage");
     }
 
     @Test

@@ -128,7 +128,8 @@ class ShareTestTest {
     @CsvSource({"0.63, 0.65, 20", "0.91, 0.92, 36", "0.3, 0.65, 36"})
     void runsThatLieCloseTogetherAndFarFromTheLimitPassAtTwenty(double least, double most, int runs) {
         List<RunSample> samples = IntStream.range(0, 50)
-                .mapToObj(i -> new RunSample(Verdict.MET, i % 2 == 0 ? least : most, CauseKind.OTHER, false, true, null))
+                .mapToObj(
+                        i -> new RunSample(Verdict.MET, i % 2 == 0 ? least : most, CauseKind.OTHER, false, true, null))
                 .toList();
         ShareTest test = new ShareTest(0.95, 1, samples);
         assertThat(test.verdict()).isEqualTo(Verdict.MET);

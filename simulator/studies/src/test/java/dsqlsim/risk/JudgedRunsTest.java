@@ -55,7 +55,13 @@ class JudgedRunsTest {
 
     private static JudgedObjective judge(DesignRisk risk, Function<RunRequest, JudgedFailure> run) {
         return risk.findings()
-                .judge(OBJECTIVE, _ -> true, (_, _, request) -> run.apply(request), ScaleModel.NONE, 0.95, Tasks.IN_TURN);
+                .judge(
+                        OBJECTIVE,
+                        _ -> true,
+                        (_, _, request) -> run.apply(request),
+                        ScaleModel.NONE,
+                        0.95,
+                        Tasks.IN_TURN);
     }
 
     /** Returns a run that was followed for 2,000 s. Its verdict was known after 120 s. */

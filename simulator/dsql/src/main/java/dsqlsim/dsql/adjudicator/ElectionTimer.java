@@ -51,7 +51,8 @@ final class ElectionTimer {
     void resetDeadline() {
         long bits = self.drawBits(12, samples++);
         long shortest = campaigns == 0 ? config.electionMin : config.electionMax - config.retrySpreadNanos;
-        self.rule(campaigns == 0 || config.electionMax - shortest >= config.retrySpreadNanos, "retries-at-a-random-time");
+        self.rule(
+                campaigns == 0 || config.electionMax - shortest >= config.retrySpreadNanos, "retries-at-a-random-time");
         long timeout = shortest + Randomness.below(bits, config.electionMax - shortest + 1);
         int doublings = Math.min(MAX_DOUBLINGS, Math.max(0, campaigns - CAMPAIGNS_BEFORE_BACKOFF));
         deadline = self.world().now() + (timeout << doublings);

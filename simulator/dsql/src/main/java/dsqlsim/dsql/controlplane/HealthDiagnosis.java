@@ -52,7 +52,8 @@ final class HealthDiagnosis {
                     && samples.badShare() < factor * rules.badShare()
                     && samples.bad().paths().stream()
                             .map(path -> samples.where(path::equals))
-                            .noneMatch(own -> own.bad().size() >= 2 * NODE_BAD_MIN && own.badShare() >= EXPLAINED_SHARE);
+                            .noneMatch(
+                                    own -> own.bad().size() >= 2 * NODE_BAD_MIN && own.badShare() >= EXPLAINED_SHARE);
         }
 
         /** Returns true if this is a node with an outage in the window. Chance causes none, however small its share of the probes is. */

@@ -450,9 +450,11 @@ public final class OutageMarks {
     private long returnedToSecondary(int workload, int home) {
         String name = plan.workloads().get(workload).name();
         String own = plan.regions().get(region);
-        String endpoint = plan.workloads().get(workload).byName() ? plan.regions().get(home) : "";
+        String endpoint =
+                plan.workloads().get(workload).byName() ? plan.regions().get(home) : "";
         return lastBefore(outage.to(), mark -> switch (mark.type()) {
-                    case EventTypes.TRAFFIC_SWITCH_STARTED -> name.equals(mark.subject()) && mark.detail().endsWith(own);
+                    case EventTypes.TRAFFIC_SWITCH_STARTED ->
+                        name.equals(mark.subject()) && mark.detail().endsWith(own);
                     case EventTypes.ENDPOINT_HEALTHY, EventTypes.ENDPOINT_PUT_BACK -> endpoint.equals(mark.subject());
                     default -> false;
                 })
@@ -464,8 +466,7 @@ public final class OutageMarks {
                                         && mark.detail().contains(own))
                         .filter(mark -> mark.type().equals(EventTypes.APPLICATION_UNHEALTHY))
                         .isEmpty())
-                .filter(back -> lastBefore(
-                                Math.max(back.at(), outage.from()), mark -> TAKEOVERS.contains(mark.type()))
+                .filter(back -> lastBefore(Math.max(back.at(), outage.from()), mark -> TAKEOVERS.contains(mark.type()))
                         .filter(mark -> mark.at() <= back.at() && regionOfNode.applyAsInt(mark.node()) != home)
                         .isPresent())
                 .map(Mark::at)

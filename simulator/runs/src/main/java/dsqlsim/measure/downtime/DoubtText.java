@@ -21,8 +21,7 @@ final class DoubtText {
             case SILENT_BEFORE_OUTAGE -> silence + " after the fault began, and the first ones met an outage";
             case SILENT_AFTER_OUTAGE -> silence + " after the last failure";
             case UNRESOLVED_END ->
-                time + " of the downtime decide the verdict, and only more " + subject
-                        + " would resolve them";
+                time + " of the downtime decide the verdict, and only more " + subject + " would resolve them";
             case SILENT_AT_END -> silence + " before the run ended";
             case ENDED_AFTER_FAULT -> ended + " after the fault";
             case ENDED_WHILE_DOWN -> ended + " after the fault, before service recovered";

@@ -101,7 +101,8 @@ public record FaultRecovery(
         Optional<DowntimeDoubt> further = hasTransactions(judged)
                 ? new UnprovenOutages(run, fault, limit).find(judged)
                 : doubtOfTransactions(limit, judged.stream().anyMatch(SeriesDowntime::hasOutage));
-        return new FaultRecovery(run, fault, judged, lazyTimes, further, examined, null).withReading(hasTransactions(judged) ? shorter : null, limitNanos);
+        return new FaultRecovery(run, fault, judged, lazyTimes, further, examined, null)
+                .withReading(hasTransactions(judged) ? shorter : null, limitNanos);
     }
 
     private static boolean hasTransactions(List<SeriesDowntime> series) {
@@ -110,8 +111,8 @@ public record FaultRecovery(
 
     /** Only transactions show whether a run was long enough, so a limit on endpoints or connections takes that doubt from them. */
     private Optional<DowntimeDoubt> doubtOfTransactions(FaultEntry limit, boolean hadOutage) {
-        Stream<SeriesDowntime> early = judge(examined, SeriesId::carriesTransactions, limit).stream()
-                .filter(SeriesDowntime::endedEarly);
+        Stream<SeriesDowntime> early =
+                judge(examined, SeriesId::carriesTransactions, limit).stream().filter(SeriesDowntime::endedEarly);
         // Every outage meets a limit as long as the run, so no miss of the clients hides a relapse.
         Stream<SeriesDowntime> resuming =
                 judge(examined, SeriesId::carriesTransactions, limit.withRto(run.runEnd())).stream()
@@ -128,7 +129,8 @@ public record FaultRecovery(
 
     private FaultRecovery withReading(@Nullable ShorterReading reading, long limitNanos) {
         boolean between = reading != null && reading.nanos <= limitNanos && limitNanos < provenNanos();
-        Optional<DowntimeDoubt> doubt = between ? Optional.of(new DowntimeDoubt(DoubtKind.SHARED, null, reading.otherFault)) : unproven;
+        Optional<DowntimeDoubt> doubt =
+                between ? Optional.of(new DowntimeDoubt(DoubtKind.SHARED, null, reading.otherFault)) : unproven;
         return new FaultRecovery(run, fault, clients, lazyTimes, doubt, examined, reading);
     }
 
@@ -236,7 +238,8 @@ public record FaultRecovery(
         if (!doubts().isEmpty()) {
             return MeasuredRange.atLeast(provenNanos() / 1e9);
         }
-        double seconds = clients.stream().mapToDouble(each -> each.range().least()).reduce(0, Math::max);
+        double seconds =
+                clients.stream().mapToDouble(each -> each.range().least()).reduce(0, Math::max);
         return new MeasuredRange(shorter == null ? seconds : provenNanos() / 1e9, seconds);
     }
 

@@ -394,7 +394,8 @@ final class OutageDetails {
                 && !clients.isEmpty()
                 && clients.stream()
                         .allMatch(each -> !each.failsOver()
-                                && each.home() == evidence.traits().faultRegions().get(fault))
+                                && each.home()
+                                        == evidence.traits().faultRegions().get(fault))
                 && evidence.marks().all().firstIndex(injection.at() + 1, Long.MAX_VALUE, _ -> true) < 0;
     }
 

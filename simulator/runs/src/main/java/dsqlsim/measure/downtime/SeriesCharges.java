@@ -132,7 +132,6 @@ record SeriesCharges(SeriesId series, List<Charge> charges) {
         return nanos(worst());
     }
 
-
     private static long nanos(List<Charge> occurrence) {
         return occurrence.stream().mapToLong(each -> each.outage().nanos()).reduce(0, SeriesCharges::sum);
     }

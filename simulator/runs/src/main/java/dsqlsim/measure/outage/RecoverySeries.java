@@ -319,7 +319,8 @@ final class RecoverySeries {
 
     /** Adds the stalls that no request of this series met, if the same injection stalled it at another time. */
     private List<Stall> withMissed(List<Stall> own, Stream<Stall> others) {
-        TimedList<Period> periods = new TimedList<>(own.stream().map(Stall::period).toList(), Period::from, Period::to);
+        TimedList<Period> periods =
+                new TimedList<>(own.stream().map(Stall::period).toList(), Period::from, Period::to);
         Set<Long> injections =
                 periods.stream().map(each -> windows.last(each.from())).collect(Collectors.toSet());
         Stream<Stall> missed = others.filter(each -> {

@@ -32,7 +32,9 @@ final class ServedPauses {
         /** Returns the part after the recovery if every request was served, and neither stall can be chance. */
         Optional<Period> afterRecovery() {
             boolean explained = before.endedByRecovery() && (after.endedByRecovery() || after.isOpen());
-            return explained && sample.unserved() == 0 && before.resumedAt() < after.period().from()
+            return explained
+                            && sample.unserved() == 0
+                            && before.resumedAt() < after.period().from()
                     ? Optional.of(new Period(before.resumedAt(), after.period().from()))
                     : Optional.empty();
         }
@@ -230,7 +232,8 @@ final class ServedPauses {
         List<StallPause> pauses = new ArrayList<>();
         Sample inside = Sample.EMPTY;
         for (int i = 1; i < own.size(); i++) {
-            Period pause = new Period(own.get(i - 1).period().to(), own.get(i).period().from());
+            Period pause =
+                    new Period(own.get(i - 1).period().to(), own.get(i).period().from());
             Sample cells = profile.grid().inside(pause);
             if (cells.requests() == 0 && pause.nanos() > RULES.windowNanos() / 2) {
                 // A pause has at least the success that ended a stall. The last answers of that stall follow it at

@@ -68,7 +68,6 @@ public record ServiceOutage(
         return period().nanos();
     }
 
-
     /** Returns the length of its undecided pauses before a time. */
     public long undecidedNanosUntil(long time) {
         Period shown = period().until(Math.min(time, lastEvidence));

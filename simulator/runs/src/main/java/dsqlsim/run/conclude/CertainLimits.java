@@ -52,7 +52,11 @@ record CertainLimits(FinishedRun run, List<FaultResult> faults) {
         }
         return Experiment.guarantees(scenario, run.architecture()).promises("durability")
                 && !FaultTrait.DATA_RECOVERY.holdsForAny(scenario.faults())
-                && !hasAbsentFault() && faults.stream().allMatch(each -> each.noEffect() == null && each.findings().exposure() == null && each.dataLoss().seconds() == 0);
+                && !hasAbsentFault()
+                && faults.stream()
+                        .allMatch(each -> each.noEffect() == null
+                                && each.findings().exposure() == null
+                                && each.dataLoss().seconds() == 0);
     }
 
     private boolean hasAbsentFault() {

@@ -84,7 +84,8 @@ record ChanceDoubts(FinishedRun run, ResultBuilder builder, Measures measures) {
                 .reduce(0, Math::max);
         // An RTO that counts from the repair grows by as much as the whole outage does.
         double outage = Outages.longest(fault).map(RecoveryTime::seconds).orElse(0.0);
-        // An undecided objective leaves the downtime as a lower bound, but an expectation is judged by the whole outage.
+        // An undecided objective leaves the downtime as a lower bound, but an expectation is judged by the whole
+        // outage.
         double measured = fault.findings().rtoFrom() == null
                 ? Math.max(fault.downtime().seconds(), fault.downtime().is(ExtentKind.MEASURED) ? 0 : outage)
                 : outage;

@@ -35,9 +35,9 @@ final class DoubtedLimits {
     private final Map<String, DoubtRange> ranges = new HashMap<>(); // Looked up, never iterated.
 
     DoubtedLimits(List<Doubt> doubts, Measures measures) {
-this.doubts = doubts;
-this.measures = measures;
-}
+        this.doubts = doubts;
+        this.measures = measures;
+    }
 
     /** Returns a fault with the first doubt about each half of its objective as a further fact. */
     FaultResult addTo(FaultResult fault, RunRole role) {

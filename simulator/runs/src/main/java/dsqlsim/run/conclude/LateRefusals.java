@@ -37,7 +37,8 @@ record LateRefusals(FinishedRun run, List<FaultResult> faults, Supplier<List<Wor
             if (first >= 0 && first < until) {
                 double worst = longest + Math.max(0, refusals.previousSetBit(until - 1) - fault.rtoStart());
                 double further = worst - fault.downtime().seconds() - OmittedOutages.ROUNDING_SECONDS;
-                doubts.add(doubt.aboutFault(fault.id()).about(MetricKind.DOWNTIME).within(Math.max(0, further)));
+                doubts.add(
+                        doubt.aboutFault(fault.id()).about(MetricKind.DOWNTIME).within(Math.max(0, further)));
             }
         }
         BitSet atRisk = new BitSet();

@@ -177,7 +177,7 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
         double checked = Math.min(UnstatedTime.slowCheckSeconds(run.stated()), end(fault) - fault.rtoStart());
         List<Limit> limits = run.scenario().downtimeLimits(fault);
         boolean fails = !limits.isEmpty() && limits.stream().noneMatch(each -> each.holds(checked));
-return fails ? List.of() : ofOutage(UnstatedTime.LOST_NODE, fault, end(fault), caching, 1.0 / 3);
+        return fails ? List.of() : ofOutage(UnstatedTime.LOST_NODE, fault, end(fault), caching, 1.0 / 3);
     }
 
     /** Returns the doubts about an outage of an unstated length, in which a share of some workloads' requests fails. */

@@ -503,7 +503,9 @@ final class OutageWait {
 
     /** Returns the pending step that an open outage waits for. The database must work before users can move or reconnect. */
     private Optional<Deadline> nextStep(RecoveryPhase current) {
-        if (workload.hosted() && !hasStandby() && (lostOnlyApplication || run.system().application().isDown())) {
+        if (workload.hosted()
+                && !hasStandby()
+                && (lostOnlyApplication || run.system().application().isDown())) {
             return Optional.empty(); // No step of the database brings this application back.
         }
         Optional<Deadline> kept = keptConnections(current);

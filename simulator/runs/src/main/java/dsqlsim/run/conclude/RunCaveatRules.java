@@ -50,7 +50,6 @@ final class RunCaveatRules {
         failureIntended = measured.stream()
                 .filter(each -> each.value() != null && each.value() > 0)
                 .anyMatch(each -> each.limit().metric().arguments().stream().anyMatch(FAILURE_EVENTS::contains));
-        
     }
 
     /** Returns the evidence with the caveats of all rules. Their order decides only which reason is shown. */
@@ -67,7 +66,9 @@ final class RunCaveatRules {
         }
         if (role == RunRole.ALONE) {
             boolean confirmed = limit.limitsHarm() && !new CertainLimits(run, faults).contains(limit);
-new UntestedFaults(run, faults, failureIntended, confirmed).on(limit.period()).ifPresent(caveats::add);
+            new UntestedFaults(run, faults, failureIntended, confirmed)
+                    .on(limit.period())
+                    .ifPresent(caveats::add);
         }
         return evidence.with(caveats);
     }

@@ -94,7 +94,7 @@ final class UntestedFaults {
                 ? run.options().series()
                 : SeedSeries.repeated(scenario.seed(), scenario.repeat());
         int runs = confirmed ? series.judgedRuns() : series.count();
-if (!(fault.action() instanceof RandomFaults) || runs <= 1) {
+        if (!(fault.action() instanceof RandomFaults) || runs <= 1) {
             return false;
         }
         if (missedNodes

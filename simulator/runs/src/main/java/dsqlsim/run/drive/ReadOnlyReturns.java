@@ -74,7 +74,8 @@ public record ReadOnlyReturns(
     private boolean followsHealth(WorkloadSpec workload, int home) {
         SurroundingServices services = system.surroundings();
         boolean byName = workload.routing().by() == RoutingSpec.By.DNS;
-        boolean putBack = services.runbook.waiting().anyMatch(each -> each.action().equals("put-back"));
+        boolean putBack =
+                services.runbook.waiting().anyMatch(each -> each.action().equals("put-back"));
         return hasStandby(workload)
                 ? putBack
                         || !services.application.isHomeTakenOut(

@@ -84,7 +84,10 @@ final class RoutingParser {
         String home = homeField.or(nearest(region, reads, readOnly), this::region);
         List<String> failover = new ArrayList<>(failoverField.or(List.of(), each -> each.list(this::region)));
         // The file does not show which endpoint is the nearest, so its list may name all of them.
-        if (clientRegions.contains(region) && !homeField.present() && failover.removeIf(home::equals) && failover.isEmpty()) {
+        if (clientRegions.contains(region)
+                && !homeField.present()
+                && failover.removeIf(home::equals)
+                && failover.isEmpty()) {
             failoverField.reject(home + " is the default endpoint of clients in " + region
                     + "; list another endpoint, or state 'home'");
         }

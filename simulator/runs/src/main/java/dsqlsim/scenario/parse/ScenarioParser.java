@@ -126,7 +126,8 @@ final class ScenarioParser {
         List<ClockSpec> clocks =
                 clocksField.or(List.of(), each -> each.list(clock -> ClockParser.parse(clock, stated)));
         Cursor workloadField = yaml.field("workload", "The groups of clients, each with its load and transactions.");
-        boolean serializable = yaml.peek("isolation").stream().anyMatch(Isolation.SERIALIZABLE.label()::equalsIgnoreCase);
+        boolean serializable =
+                yaml.peek("isolation").stream().anyMatch(Isolation.SERIALIZABLE.label()::equalsIgnoreCase);
         RoutingParser routing =
                 new RoutingParser(stated, settings, new NearestEndpoint(stated, settings, network, serializable));
         List<WorkloadSpec> workloads = workloads(

@@ -88,8 +88,9 @@ final class WorkloadParser {
         names.add(name);
         BorrowedNames.inWorkload(fields);
         String home = topology.places().fullRegionNames().get(0);
-        Cursor regionField =
-                fields.optional("region", "The region of the clients. The database need not be there. Default: that of 'zone', or the first region.");
+        Cursor regionField = fields.optional(
+                "region",
+                "The region of the clients. The database need not be there. Default: that of 'zone', or the first region.");
         Cursor zoneField =
                 fields.optional("zone", "The zone of all clients. Default: they are spread over the region's zones.");
         String zone = zoneField.or(null, this::zone);

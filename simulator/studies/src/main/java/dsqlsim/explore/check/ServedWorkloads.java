@@ -29,7 +29,7 @@ final class ServedWorkloads {
     private static final int COMMIT_ROUND_TRIPS = 4;
 
     private final List<WorkloadSpec> workloads;
-    
+
     /** The regions that have clients but no endpoint. */
     private final List<String> clientRegions;
 

@@ -35,7 +35,8 @@ class ClientSoftwareTest {
                 ChangeEffort.CLIENT,
                 each -> each.name().equals("changed"),
                 each -> SystemFile.section(each, "connections").put(key, value));
-        String setting = RealSetting.changedBy(system, List.of(change)).getFirst().name();
+        String setting =
+                RealSetting.changedBy(system, List.of(change)).getFirst().name();
 
         assertThat(RealSetting.names(system, List.of(change))).containsExactly(setting + example);
     }
