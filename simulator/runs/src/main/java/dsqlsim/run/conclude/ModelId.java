@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class ModelId {
     /** Digest of the reference runs. {@code ModelIdTest} rewrites this line when it runs with {@code -Ddsqlsim.update=true}. */
-    static final String REFERENCE_RUNS = "66c18415fca5cfa4";
+    static final String REFERENCE_RUNS = "a380cfe5676d0d35";
 
     private static final String CURRENT = of(REFERENCE_RUNS, parameters());
 
