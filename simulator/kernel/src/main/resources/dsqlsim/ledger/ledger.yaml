@@ -2632,7 +2632,7 @@ measure.pass-share:
   inferred: a common threshold for error-rate alarms
 
 measure.confirm-budget:
-  note: Simulated events that the further seeds of one run, sweep or comparison may use to confirm a pass.
+  note: Simulated events that the further seeds of one run, comparison or point of a sweep may use to confirm a pass.
   number: 50000000
   plausible: 1000000 to 10000000000
   inferred: about a minute of CPU time

@@ -126,7 +126,9 @@ final class SeedSample {
     /** Returns the verdicts. {@code allSpent} includes the events of other samples. */
     Confirmation confirmation(long allSpent) {
         double runSeconds = runs.getFirst().limits().seconds();
-        long decidingBudget = roundedUp(allSpent + BUDGET_ROOM * neededEvents());
+        // A later copy can still be discarded, so the budget also has room for the runs of full size.
+        long ofFullSize = form.copy() ? Confirmation.ENOUGH_RUNS * runs.getFirst().limits().events() : 0;
+        long decidingBudget = roundedUp(allSpent + BUDGET_ROOM * Math.max(neededEvents(), ofFullSize));
         boolean estimated = form.approximate() && runs.size() > statedRuns;
         List<ConfirmedLimit> limits = tested().stream()
                 .map(each -> each.result(runSeconds, decidingBudget, estimated))

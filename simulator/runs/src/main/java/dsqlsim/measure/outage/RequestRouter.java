@@ -128,10 +128,10 @@ public final class RequestRouter {
     private void addSubsets(int workload) {
         MeasuredWorkload load = plan.workloads().get(workload);
         RecoverySeries[][] none = {{}, {}};
-        RecoverySeries[][] whole = onlyWorkload(load.region()) == workload ? none : withSubset(none, workload, null);
+        boolean alone = onlyWorkload(load.region()) == workload;
+        RecoverySeries[][] whole = alone ? none : withSubset(none, workload, null);
         if (load.clients() > 0) {
-            IntFunction<RecoverySeries> mix =
-                    each -> whole == none ? origins[SERIES * load.region() + each] : whole[each][0];
+            IntFunction<RecoverySeries> mix = each -> alone ? origins[SERIES * load.region() + each] : whole[each][0];
             mix.apply(READ).shareClientsWith(mix.apply(WRITE));
         }
         for (int kind = 0; kind < load.kinds(); kind++) {
