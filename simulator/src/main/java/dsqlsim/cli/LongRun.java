@@ -135,7 +135,7 @@ final class LongRun {
             }
         }
         return "Expected time: " + (study.isPrecise() ? "at least " : "about ") + rounded(stated / cores)
-                + (further == 0 ? "." : ", or " + rounded((stated + further) / cores) + " if every pass is confirmed.");
+                + (further == 0 ? "." : ". Further seeds can add about " + rounded(further / cores) + ".");
     }
 
     private static String rounded(double seconds) {
