@@ -129,6 +129,7 @@ class SweepConfirmationTest {
     }
 
     @Test
+    @Tag("long")
     void pointsBeyondTenBudgetsAreUnknownAndNameTheBudgetThatDecides() throws IOException {
         execute("sweep", SOUND, "--vary=workload.app.timeout=1s", out());
         String stored = Files.readString(folder.resolve("study/confirmations/000000.json"));
