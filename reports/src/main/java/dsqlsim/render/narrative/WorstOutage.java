@@ -408,7 +408,9 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
             double begun = FaultWords.begun(fault, time);
             double observed = result.run().simulated() - begun;
             if (!runs && !fault.downtime().is(ExtentKind.UNTIL_REPAIR)) {
-                double proven = fault.findings().downtime() == null ? 0 : fault.downtime().seconds();
+                double proven = fault.findings().downtime() == null
+                        ? 0
+                        : fault.downtime().seconds();
                 if (proven > 0 && observed - proven > SILENT_SECONDS && causes().size() == 1) {
                     return effect() + " from " + Figures.instant(begun) + " for at least " + Figures.duration(proven);
                 }

@@ -127,7 +127,9 @@ final class SeedSample {
     Confirmation confirmation(long allSpent) {
         double runSeconds = runs.getFirst().limits().seconds();
         // A later copy can still be discarded, so the budget also has room for the runs of full size.
-        long ofFullSize = form.copy() ? Confirmation.ENOUGH_RUNS * runs.getFirst().limits().events() : 0;
+        long ofFullSize = form.copy()
+                ? Confirmation.ENOUGH_RUNS * runs.getFirst().limits().events()
+                : 0;
         long decidingBudget = roundedUp(allSpent + BUDGET_ROOM * Math.max(neededEvents(), ofFullSize));
         boolean estimated = form.approximate() && runs.size() > statedRuns;
         List<ConfirmedLimit> limits = tested().stream()
