@@ -3,9 +3,9 @@ package dsqlsim.cli;
 import dsqlsim.cli.Terminal.Progress;
 import dsqlsim.confirm.SeedTest;
 import dsqlsim.diff.ComparisonBasis;
+import dsqlsim.diff.ComparisonBasis.GivenRuns;
 import dsqlsim.diff.ComparisonBasis.PairedRuns;
 import dsqlsim.diff.ComparisonBasis.SameScenario;
-import dsqlsim.diff.ComparisonBasis.StatedRuns;
 import dsqlsim.diff.PairedSeeds;
 import dsqlsim.parallel.Parallel;
 import dsqlsim.report.RunResult;
@@ -23,7 +23,7 @@ record ResultPairing(GoverningOptions governing, Options options, int threads, b
         StoredScenario first = StoredScenario.of(a, governing).orElse(null);
         StoredScenario second = StoredScenario.of(b, governing).orElse(null);
         boolean same = first != null && second != null && !second.scenario().oneRun() && first.isEqualTo(second);
-        return same && !contradicts(a, b) ? new SameScenario() : new StatedRuns();
+        return same && !contradicts(a, b) ? new SameScenario() : new GivenRuns();
     }
 
     /**
@@ -53,7 +53,7 @@ record ResultPairing(GoverningOptions governing, Options options, int threads, b
                     WarningKind.UNEQUAL_RUNS,
                     "The scenario in the stored result does not reproduce that result, so no further seed is compared."
                             + " Record the result again");
-            return new StatedRuns();
+            return new GivenRuns();
         }
         return runs;
     }

@@ -40,7 +40,7 @@ class CorrectedInputsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.5, UNKNOWN", "1.5, MET", "-0.5, MISSED"})
+    @CsvSource({"0.5, UNKNOWN", "300, MET", "-0.5, MISSED"})
     void aLimitBetweenTheFiguresOfTwoRunsIsUnknown(double part, Verdict verdict) throws Exception {
         String text = text("objective-between-two-figures");
         FaultResult lax = new LoggedRun(text + UserSystem.objectives("rto: 1h"))

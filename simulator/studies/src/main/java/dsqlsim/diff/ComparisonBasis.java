@@ -8,7 +8,7 @@ import java.util.List;
 /** The evidence by which {@link Regressions} tells a change from chance. */
 public sealed interface ComparisonBasis {
     /** The two results are all the evidence. */
-    record StatedRuns() implements ComparisonBasis {}
+    record GivenRuns() implements ComparisonBasis {}
 
     /** Both results come from one scenario and one model, so every difference is chance. */
     record SameScenario() implements ComparisonBasis {}

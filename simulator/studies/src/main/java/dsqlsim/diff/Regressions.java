@@ -1,8 +1,8 @@
 package dsqlsim.diff;
 
+import dsqlsim.diff.ComparisonBasis.GivenRuns;
 import dsqlsim.diff.ComparisonBasis.PairedRuns;
 import dsqlsim.diff.ComparisonBasis.SameScenario;
-import dsqlsim.diff.ComparisonBasis.StatedRuns;
 import dsqlsim.metric.Metric;
 import dsqlsim.metric.Metric.Better;
 import dsqlsim.metric.MetricCatalog;
@@ -85,7 +85,7 @@ public final class Regressions {
 
     /** Compares two results. {@code tolerance} is a share of the earlier value. */
     public static Regressions between(RunResult before, RunResult now, double tolerance) {
-        return between(before, now, tolerance, new StatedRuns());
+        return between(before, now, tolerance, new GivenRuns());
     }
 
     /** Compares two results on a basis. Paired runs give the metrics, and the results give the verdicts on their limits. */

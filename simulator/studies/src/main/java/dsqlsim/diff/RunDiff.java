@@ -2,9 +2,9 @@ package dsqlsim.diff;
 
 import dsqlsim.architecture.Architecture;
 import dsqlsim.confirm.SeedTest;
+import dsqlsim.diff.ComparisonBasis.GivenRuns;
 import dsqlsim.diff.ComparisonBasis.PairedRuns;
 import dsqlsim.diff.ComparisonBasis.SameScenario;
-import dsqlsim.diff.ComparisonBasis.StatedRuns;
 import dsqlsim.diff.TransactionOutcomes.TransactionOutcome;
 import dsqlsim.parallel.Parallel;
 import dsqlsim.render.narrative.Story;
@@ -80,7 +80,7 @@ public final class RunDiff {
         if (basis instanceof SameScenario && first.run().seed() != second.run().seed()) {
             warnings.add(new Warning(
                     WarningKind.UNEQUAL_RUNS, "both sides have the same scenario, so their differences are chance"));
-        } else if (basis instanceof StatedRuns && a.isOneStoredRun() && b.isOneStoredRun()) {
+        } else if (basis instanceof GivenRuns && a.isOneStoredRun() && b.isOneStoredRun()) {
             warnings.add(new Warning(
                     WarningKind.UNJUDGED_LIMIT,
                     "each result has one seed, which cannot show a change that affects only other seeds, such as a"
@@ -164,7 +164,7 @@ public final class RunDiff {
 
     /** Two results that were read from files. */
     public static RunDiff ofFiles(String labelA, RunResult a, String labelB, RunResult b) {
-        return ofFiles(labelA, a, labelB, b, new StatedRuns());
+        return ofFiles(labelA, a, labelB, b, new GivenRuns());
     }
 
     /** Compares two results on a basis. Paired runs take their place. */
@@ -184,7 +184,7 @@ public final class RunDiff {
                 ComparedSide.ofFile(labelA, Reproduction.withPipedScenario(a)),
                 ComparedSide.ofFile(labelB, Reproduction.withPipedScenario(b)),
                 null,
-                new StatedRuns());
+                new GivenRuns());
     }
 
     private static String yamlOf(RunResult result) {
@@ -202,7 +202,7 @@ public final class RunDiff {
             SeededScenario a, SeededScenario b, int repeat, Options options, int threads, DoubleConsumer progress)
             throws InterruptedException {
         boolean same = !a.scenario.oneRun() && !b.scenario.oneRun() && PairedSeeds.areEqual(a.scenario, b.scenario);
-        ComparisonBasis basis = same ? new SameScenario() : new StatedRuns();
+        ComparisonBasis basis = same ? new SameScenario() : new GivenRuns();
         return of(a, b, _ -> b, "", repeat, basis, options, threads, progress);
     }
 
@@ -286,7 +286,7 @@ public final class RunDiff {
                 r -> whole.control(without, r),
                 flags,
                 repeat,
-                new StatedRuns(),
+                new GivenRuns(),
                 options,
                 threads,
                 progress);

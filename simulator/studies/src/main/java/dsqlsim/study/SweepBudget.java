@@ -25,7 +25,7 @@ final class SweepBudget {
 
     /** Returns the events that the next point may use. {@code own} is the budget of its scenario. */
     long grant(long own) {
-        return (long) Math.clamp(leftEvents, 0, own);
+        return (long) Math.clamp(leftEvents, 0, (double) own);
     }
 
     /** Accounts for the next point. {@code eventsOfRun} are those of its first stated run. */
@@ -34,7 +34,7 @@ final class SweepBudget {
                 .map(ConfirmedLimit::decidingBudget)
                 .filter(Objects::nonNull)
                 .reduce(0L, Math::max);
-        double planned = Math.max(Math.max(point.events(), missing), PLANNED_RUNS * eventsOfRun);
+        double planned = Math.max((double) Math.max(point.events(), missing), PLANNED_RUNS * eventsOfRun);
         if (missing > 0) {
             mostOfUndecidedPoint = Math.max(mostOfUndecidedPoint, planned);
         }

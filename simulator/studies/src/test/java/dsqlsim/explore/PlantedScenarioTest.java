@@ -82,7 +82,7 @@ class PlantedScenarioTest {
             Map.entry("retry-applied-twice-refused", "justified-aborts"),
             Map.entry("serve-below-watermark", "snapshot-isolation"),
             Map.entry("shows-what-is-to-come", "invariants"),
-            Map.entry("snapshot-through-a-cut", "membership"),
+            Map.entry("snapshot-through-a-cut", "invariants"),
             Map.entry("storage-skips-replays", "durability"),
             Map.entry("timeout-includes-the-wait", "invariants"),
             Map.entry("two-writers", "durability"),

@@ -42,7 +42,7 @@ record CertainLimits(FinishedRun run, List<FaultResult> faults) {
                 && scenario.around().monitors().isEmpty();
     }
 
-    /** A fault that this run never injected, or that had no effect, does not show which commits it puts at risk. */
+    /** A fault that spared this run does not show which commits it puts at risk. */
     private boolean keepsAllCommits() {
         Scenario scenario = run.scenario();
         if (faults.isEmpty()
@@ -54,8 +54,10 @@ record CertainLimits(FinishedRun run, List<FaultResult> faults) {
                 && !FaultTrait.DATA_RECOVERY.holdsForAny(scenario.faults())
                 && !hasAbsentFault()
                 && faults.stream()
-                        .allMatch(each -> each.noEffect() == null
-                                && each.findings().exposure() == null
+                        .noneMatch(
+                                each -> each.noEffect() != null && each.kind().equals("random"))
+                && faults.stream()
+                        .allMatch(each -> each.findings().exposure() == null
                                 && each.dataLoss().seconds() == 0);
     }
 

@@ -20,6 +20,6 @@ public enum ClientSoftware {
 
     /** Each library has the form {@code name@version}. */
     boolean isUsedBy(List<String> libraries) {
-        return libraries.stream().anyMatch(ids.asMatchPredicate());
+        return libraries.stream().anyMatch(each -> ids.matcher(each).matches());
     }
 }
