@@ -3,6 +3,7 @@ dsqlsim: 1
 name: connection-storm
 question: 3,000 busy terminals lose their connections at once. How much downtime does the connection rate limit cause?
 duration: 150s
+repeat: 1   # twenty runs exceed the default measure.confirm-budget
 warmup: 25s
 
 topology:

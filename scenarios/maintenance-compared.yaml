@@ -4,6 +4,7 @@ dsqlsim: 1
 name: maintenance-compared
 question: How much downtime does a version upgrade cause in place, with a blue/green deployment, and with DSQL's rolling maintenance?
 duration: 20m
+repeat: 1   # twenty runs exceed the default measure.confirm-budget
 warmup: 10s
 
 topology:

@@ -3,6 +3,7 @@ dsqlsim: 1
 name: production-outage
 question: Virginia is down for two hours, at 10,000 transactions per second. How many of them fail?
 duration: 130m
+repeat: 1   # twenty runs exceed the default measure.confirm-budget
 
 # The exact run has 78 million transactions.
 settings:

@@ -4,6 +4,7 @@ dsqlsim: 1
 name: staged-region-event
 question: Region us-east-1 fails in stages, starting with DNS, as on 19 and 20 October 2025. Which clients see downtime, and for how long?
 duration: 190s
+repeat: 1   # twenty runs exceed the default measure.confirm-budget
 warmup: 10s
 
 topology:

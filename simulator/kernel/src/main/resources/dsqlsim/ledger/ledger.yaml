@@ -2633,9 +2633,9 @@ measure.pass-share:
 
 measure.confirm-budget:
   note: Simulated events that the further seeds of one run, comparison or point of a sweep may use to confirm a pass.
-  number: 50000000
+  number: 100000000
   plausible: 1000000 to 10000000000
-  inferred: about a minute of CPU time
+  inferred: one to two minutes of CPU time
 
 measure.study-seed:
   note: With 'on' and 'repeat' 1, the run is one of the seeds of a study, so no doubt about chance applies to it. assess writes this into the files of runs that passed.
