@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every pass rests on twenty seeds. Copies make them cheap, and decide only what they reproduce. */
@@ -150,10 +151,39 @@ class TwentySeedsTest {
         assertThat(found.estimated()).isFalse();
     }
 
-    @Test
-    void aSpentBudgetIsUnknownAndNamesTheBudgetThatDecides() {
-        String text = AURORA + "faults: [{at: 20s, for: 1s, pause: {role: writer}}]\nexpect: [gave-up < 100]\n";
-        RunResult result = result(text + "settings: {measure.confirm-budget: 100000}");
+    /** Late probes raise a false alarm in about half of the seeds, but not in the first. */
+    @ParameterizedTest
+    @ValueSource(strings = {"expect: [availability >= 99%]", "objectives: {rto: 10s}\nexpect: [violations == 0]"})
+    void theSeedsInWhichAnAlarmActsCount(String limit) {
+        RunResult result = result("""
+                dsqlsim: 1
+                duration: 10m
+                topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+                workload: [{name: app, arrivals: 2/s, transactions: {reads: 1, writes: 1}, timeout: 2s}]
+                settings: {monitoring.lateness: 'mix(90% 1s, 10% 3m)', monitoring.extra-short-periods: 0}
+                monitoring:
+                  - region: us-east-2
+                    watches: us-east-1
+                    every: 1m
+                    alarm: {period: 1m, breaching: 1 of 1, missing: breaching}
+                    notification: 1s
+                    reaction: 1s
+                    action: {failover: {to: us-east-2}}
+                """ + limit);
+        assertThat(result.faults()).isEmpty();
+        assertThat(PassStatus.of(result)).isEqualTo(PassStatus.FAIL);
+    }
+
+    /** The limits are distant, steady, and so close that they need 36 runs. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            100000 | [{at: 20s, for: 1s, pause: {role: writer}}] | gave-up < 100
+            1000   | []                                          | latency.transaction.p90 < 100ms
+            1000   | [{at: 5s, crash: {role: writer}}]           | gave-up < 380
+            """)
+    void aSpentBudgetIsUnknownAndNamesTheBudgetThatDecides(long budget, String faults, String limit) {
+        String text = AURORA + "faults: " + faults + "\nexpect: [" + limit + "]\n";
+        RunResult result = result(text + "settings: {measure.confirm-budget: " + budget + "}");
         ConfirmedLimit found = result.confirmation().limits().getFirst();
         assertThat(PassStatus.of(result)).isEqualTo(PassStatus.UNKNOWN);
         assertThat(found.missed()).isZero();

@@ -85,14 +85,16 @@ final class LimitTest {
         return isPooled() ? pool.verdict() : share.verdict();
     }
 
-    /** A run that cannot verify the figure has no valid sample, so the share of runs decides. */
+    /** The share of runs decides once a run has no steady sample: it cannot verify the figure, or an alarm started an operation in it. */
     private boolean isPooled() {
-        return pool != null && count(Verdict.UNKNOWN) == 0;
+        return pool != null
+                && readings.stream().allMatch(each -> each.steady() != null && each.verdict() != Verdict.UNKNOWN);
     }
 
     /** Returns the number of further runs after which this test can next end with a pass. */
     int runsToNextPass() {
-        return (isPooled() ? pool.nextLook() : share.runsToPass()) - readings.size();
+        int runs = isPooled() ? Math.max(pool.nextLook(), Confirmation.ENOUGH_RUNS) : share.runsToPass();
+        return runs - readings.size();
     }
 
     int count(Verdict verdict) {

@@ -7,13 +7,12 @@ import dsqlsim.report.Confirmation.PooledShare;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.conclude.RunLimits.LimitReading;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Judges a steady share or percentile on the requests of all runs. Such a figure describes the system, so one short run may miss it.
  *
- * @param readings the readings so far, which the caller extends
+ * @param readings the readings so far, which the caller extends. Each must have a steady sample.
  */
 record PooledTest(List<LimitReading> readings) {
     /** Each look at the interval is a chance of an error, so the test looks only when the runs have doubled. Fewer runs show little variance. */
@@ -89,7 +88,6 @@ record PooledTest(List<LimitReading> readings) {
     private AbortSample pooled() {
         return AbortSample.pooled(readings.stream()
                 .map(LimitReading::steady)
-                .filter(Objects::nonNull)
                 .map(BadSamples::sample)
                 .toList());
     }

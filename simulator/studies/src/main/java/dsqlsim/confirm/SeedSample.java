@@ -21,6 +21,9 @@ final class SeedSample {
     /** A named budget has this much room, because later runs can take more events than the first ones. */
     private static final double BUDGET_ROOM = 1.25;
 
+    /** A named budget covers at least this many runs, because runs that come close to a limit need more than the usual number. */
+    private static final int BUDGETED_RUNS = 2 * Confirmation.ENOUGH_RUNS;
+
     private final FurtherForm form;
     private final long firstSeed;
     private final double required;
@@ -128,8 +131,8 @@ final class SeedSample {
         double runSeconds = runs.getFirst().limits().seconds();
         // A later copy can still be discarded, so the budget also has room for the runs of full size.
         long ofFullSize = form.copy()
-                ? Confirmation.ENOUGH_RUNS * runs.getFirst().limits().events()
-                : 0;
+                ? BUDGETED_RUNS * runs.getFirst().limits().events()
+                : (BUDGETED_RUNS - runs.size()) * eventsPerRun();
         long decidingBudget = roundedUp(allSpent + BUDGET_ROOM * Math.max(neededEvents(), ofFullSize));
         boolean estimated = form.approximate() && runs.size() > statedRuns;
         List<ConfirmedLimit> limits = tested().stream()

@@ -37,7 +37,9 @@ record LimitReadings(FinishedRun run, Measures measures, List<FaultResult> fault
             }
         }
         Scenario scenario = run.scenario();
-        boolean canHarm = !(faults.isEmpty() && scenario.faults().isEmpty());
+        // An alarm can start its operation in other seeds.
+        boolean canHarm = !(faults.isEmpty() && scenario.faults().isEmpty())
+                || scenario.around().monitors().stream().anyMatch(each -> each.order() != null);
         if (canHarm
                 && !(scenario.objectives().isEmpty()
                         && scenario.failureObjectives().isEmpty())) {
