@@ -142,6 +142,21 @@ class TwentySeedsTest {
         assertThat(ConfirmationText.range(found)).endsWith("estimated");
     }
 
+    /** A rare request holds the only connection in half of the seeds, usually long after service has settled. */
+    @Test
+    void rareLongWorkNeedsWholeRuns() {
+        ConfirmedLimit found = confirmed("""
+                dsqlsim: 1
+                duration: 5m
+                seed: 3
+                topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+                workload: [{name: app, arrivals: 10/s, transactions: {reads: 1, writes: 1, work: 'mix(99.98% 2ms, 0.02% 40s)'}, connections: {pool: 1}}]
+                faults: [{at: 10s, for: 1s, pause: {role: writer}}]
+                objectives: {rto: 10s}
+                """);
+        assertThat(found.verdict()).isEqualTo(Verdict.MISSED);
+    }
+
     /** Sparse heartbeats can move an outage by more than this limit. */
     @Test
     @Tag("long")

@@ -10,6 +10,7 @@ import dsqlsim.run.conclude.RunLimits;
 import dsqlsim.run.estimate.CopyDoubt;
 import dsqlsim.run.estimate.ShortCopy;
 import dsqlsim.run.play.Options;
+import dsqlsim.run.scale.LatencyMargin;
 import dsqlsim.run.scale.RunFidelity;
 import dsqlsim.run.scale.ScaleModel;
 import dsqlsim.scenario.Scenario;
@@ -35,6 +36,9 @@ record FurtherForm(boolean copy, boolean approximate, long mostEvents, LongFunct
     /** A large estimate gets this part of the budget. That leaves room for the runs that were discarded before it. */
     private static final int ESTIMATE_SHARES = Confirmation.ENOUGH_RUNS + 2;
 
+    /** Client work counts with this quantile, because twenty whole runs can have a million requests. */
+    private static final double RAREST_WORK = 1 - 1e-6;
+
     /**
      * Returns the forms in the order in which they are tried. Exactly one of them is no copy.
      *
@@ -51,8 +55,11 @@ record FurtherForm(boolean copy, boolean approximate, long mostEvents, LongFunct
                 .anyMatch(each -> MetricCatalog.of(each.metric()).isCountedByChecks());
         Options options = FurtherRun.options(firstSeed, checks);
         Scenario brief = BriefScenario.of(scenario);
-        boolean shortens =
-                !checks && !scenario.faults().isEmpty() && expected.stream().allMatch(ShortCopy::keeps);
+        boolean calm = !hasLongWork(scenario);
+        boolean shortens = calm
+                && !checks
+                && !scenario.faults().isEmpty()
+                && expected.stream().allMatch(ShortCopy::keeps);
         boolean scales =
                 scenario.settings().on(ScaleModel.SETTING) && expected.stream().allMatch(FurtherForm::isReproduced);
         // A run that followed its recovery shows how long the others must be allowed to last.
@@ -69,7 +76,7 @@ record FurtherForm(boolean copy, boolean approximate, long mostEvents, LongFunct
                     && (!model.scalesLoad() || CopyDoubt.before(bounded).isEmpty())) {
                 forms.add(shortened(scaled, stated, options));
             }
-        } else if (scales && stated.events() > 2 * SMALL_ESTIMATE_EVENTS) {
+        } else if (scales && calm && stated.events() > 2 * SMALL_ESTIMATE_EVENTS) {
             forms.add(estimated(brief, SMALL_ESTIMATE_EVENTS, options));
         }
         if (shortens && !scenario.isEstimate()) {
@@ -80,6 +87,14 @@ record FurtherForm(boolean copy, boolean approximate, long mostEvents, LongFunct
             forms.add(estimated(brief, budget / ESTIMATE_SHARES, options));
         }
         return forms;
+    }
+
+    /** Returns true if one request can hold a connection or a lock for long enough to make others late. A cheap copy can lack that request. */
+    private static boolean hasLongWork(Scenario scenario) {
+        long marginNanos = LatencyMargin.strictestNanos(scenario);
+        return scenario.workloads().stream()
+                .flatMap(each -> each.transactions().stream())
+                .anyMatch(each -> each.work().quantile(RAREST_WORK) > marginNanos);
     }
 
     /** A smaller load keeps times, shares and rates. It does not keep counts, events, anomalies or the extremes of a series. */
