@@ -2,6 +2,7 @@ package dsqlsim.confirm;
 
 import dsqlsim.metric.Metric;
 import dsqlsim.metric.MetricCatalog;
+import dsqlsim.random.Distribution;
 import dsqlsim.report.Confirmation;
 import dsqlsim.report.Limit;
 import dsqlsim.report.StatedLimit;
@@ -39,6 +40,9 @@ record FurtherForm(boolean copy, boolean approximate, long mostEvents, LongFunct
     /** Client work counts with this quantile, because twenty whole runs can have a million requests. */
     private static final double RAREST_WORK = 1 - 1e-6;
 
+    /** A short run shows the effect of work that takes at most this many times the usual work. */
+    private static final double UNUSUAL_WORK_FACTOR = 10;
+
     /**
      * Returns the forms in the order in which they are tried. Exactly one of them is no copy.
      *
@@ -55,7 +59,7 @@ record FurtherForm(boolean copy, boolean approximate, long mostEvents, LongFunct
                 .anyMatch(each -> MetricCatalog.of(each.metric()).isCountedByChecks());
         Options options = FurtherRun.options(firstSeed, checks);
         Scenario brief = BriefScenario.of(scenario);
-        boolean calm = !hasLongWork(scenario);
+        boolean calm = !hasRareLongWork(scenario);
         boolean shortens = calm
                 && !checks
                 && !scenario.faults().isEmpty()
@@ -89,12 +93,16 @@ record FurtherForm(boolean copy, boolean approximate, long mostEvents, LongFunct
         return forms;
     }
 
-    /** Returns true if one request can hold a connection or a lock for long enough to make others late. A cheap copy can lack that request. */
-    private static boolean hasLongWork(Scenario scenario) {
-        long marginNanos = LatencyMargin.strictestNanos(scenario);
-        return scenario.workloads().stream()
+    /** Returns true if a rare request can hold a connection or a lock until others are late. A cheap copy can lack that request. */
+    private static boolean hasRareLongWork(Scenario scenario) {
+        List<Distribution> work = scenario.workloads().stream()
                 .flatMap(each -> each.transactions().stream())
-                .anyMatch(each -> each.work().quantile(RAREST_WORK) > marginNanos);
+                .map(each -> each.work())
+                .toList();
+        double usualNanos =
+                work.stream().mapToDouble(each -> each.quantile(0.5)).min().orElse(0);
+        double longNanos = Math.max(LatencyMargin.strictestNanos(scenario), UNUSUAL_WORK_FACTOR * usualNanos);
+        return work.stream().anyMatch(each -> each.quantile(RAREST_WORK) > longNanos);
     }
 
     /** A smaller load keeps times, shares and rates. It does not keep counts, events, anomalies or the extremes of a series. */
