@@ -101,7 +101,7 @@ record FurtherForm(boolean copy, boolean approximate, long mostEvents, LongFunct
                 .toList();
         double usualNanos =
                 work.stream().mapToDouble(each -> each.quantile(0.5)).min().orElse(0);
-        double longNanos = Math.max(LatencyMargin.strictestNanos(scenario), UNUSUAL_WORK_FACTOR * usualNanos);
+        double longNanos = Math.max((double) LatencyMargin.strictestNanos(scenario), UNUSUAL_WORK_FACTOR * usualNanos);
         return work.stream().anyMatch(each -> each.quantile(RAREST_WORK) > longNanos);
     }
 
