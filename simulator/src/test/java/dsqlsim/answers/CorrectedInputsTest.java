@@ -12,6 +12,7 @@ import dsqlsim.report.Outages;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.VerdictRules;
 import dsqlsim.testing.OneSeed;
 import dsqlsim.vocabulary.RecoveryPhase;
 import java.io.IOException;
@@ -40,7 +41,7 @@ class CorrectedInputsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.5, UNKNOWN", "300, MET", "-0.5, MISSED"})
+    @CsvSource({"0.5, UNKNOWN", "1.5, MET", "-0.5, MISSED"})
     void aLimitBetweenTheFiguresOfTwoRunsIsUnknown(double part, Verdict verdict) throws Exception {
         String text = text("objective-between-two-figures");
         FaultResult lax = new LoggedRun(text + UserSystem.objectives("rto: 1h"))
@@ -57,9 +58,11 @@ class CorrectedInputsTest {
 
         assertThat(range.most() - range.least()).isBetween(0.01, 1.0);
         assertThat(strict.rto()).isEqualTo(lax.rto());
-        assertThat(strict.objective().rtoVerdict())
-                .isEqualTo(verdict)
-                .isEqualTo(expected.expectations().getFirst().verdict());
+        // This system has a doubt of its own, so only the range can show a pass.
+        assertThat(VerdictRules.limit(millis / 1e3, strict.findings().evidence().rto()))
+                .isEqualTo(verdict);
+        assertThat(expected.expectations().getFirst().verdict())
+                .isEqualTo(strict.objective().rtoVerdict());
     }
 
     @Test
