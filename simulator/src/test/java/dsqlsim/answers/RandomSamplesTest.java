@@ -36,9 +36,7 @@ class RandomSamplesTest {
     @Test
     @Tag("long")
     void furtherSeedsTestAFaultThatSparesTheReplications() throws IOException {
-        String text = scenario("aurora-multi-az", "kinds: [zone-outage], places: [us-east-1c], mtbf: 10s")
-                // Further seeds would test the fault for a limit on latency.
-                .replace("latency.commit.p50 < 1s", "violations == 0");
+        String text = scenario("aurora-multi-az", "kinds: [zone-outage], places: [us-east-1c], mtbf: 10s");
         List<Long> counts = new ArrayList<>();
         for (long seed = 1; seed <= 6; seed++) {
             long first = seed;
