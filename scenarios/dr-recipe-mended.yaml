@@ -3,6 +3,7 @@ dsqlsim: 1
 name: dr-recipe-mended
 question: The recipe's alarm has corrected dimensions and runs in the other region. How late does it fire, what does it miss, and which false alarms remain?
 duration: 42m
+repeat: 1   # twenty runs exceed the default measure.confirm-budget
 warmup: 30s
 
 topology:
