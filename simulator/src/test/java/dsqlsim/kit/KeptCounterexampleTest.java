@@ -8,7 +8,13 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.evidence.DuplicateBan;
 import dsqlsim.explore.KeptFolder;
+import dsqlsim.render.assessment.AssessmentWords;
+import dsqlsim.render.assessment.MatrixLines;
+import dsqlsim.render.text.Ink;
+import dsqlsim.report.AssessmentReport;
+import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentStage;
+import dsqlsim.report.DuplicateCommits;
 import dsqlsim.testing.OneSeed;
 import java.io.IOException;
 import java.net.URL;
@@ -406,6 +412,12 @@ class KeptCounterexampleTest {
         AssessmentOutcome assessed = Dsqlsim.yaml(PAYS_TWICE).assess(AssessmentStage.ADVICE, List.of("zone"));
         assertThatThrownBy(assessed::meetsObjectives)
                 .hasMessageContainingAll(DuplicateBan.CAUSE, "Remedy: Stop retrying");
+        AssessmentResult result = assessed.result();
+        String miss = "duplicates: " + DuplicateCommits.in(result.cells().getFirst()) + ", limit 0";
+        assertThat(AssessmentWords.verdict(result)).contains("The miss is 'Zone lost' (" + miss + ")");
+        assertThat(MatrixLines.table(result, new Ink(false))).contains(miss);
+        assertThat(AssessmentReport.junit(result)).contains("message=\"FAIL: " + miss);
+        assertThat(result.findings().getFirst().objective()).isEqualTo("duplicates");
         assertThat(String.join(" ", assessed.result().notTested()))
                 .contains("not judged: availability > 99.999%.")
                 .doesNotContain("duplicates == 0");

@@ -16,10 +16,12 @@ import dsqlsim.report.EffectDetail.RunExtremes;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryRange;
+import dsqlsim.report.MissedLimit;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunDoubt;
 import dsqlsim.report.RunShare;
 import dsqlsim.report.ServiceRecovery;
+import dsqlsim.report.StatedLimit.LimitForm;
 import dsqlsim.report.StatedObjective;
 import dsqlsim.report.Verdict;
 import dsqlsim.text.Figures;
@@ -155,13 +157,36 @@ public final class AssessmentWords {
                         .orElse(0.0));
     }
 
-    /** Returns the failure of a missed cell with its figures: {@code 'Zone lost' (downtime 64 s; objective: RTO 60 s)}. */
+    /** Returns a missed cell with the figures that miss: {@code 'Zone lost' (downtime: 64 s; objective: RTO 60 s)}. */
     private static String miss(AssessmentResult result, MatrixCell cell) {
-        return "'" + FailureTitles.of(result, cell.failure()) + "' (downtime: " + downtime(cell.effect())
-                + atRisk(cell.effect(), false).map(each -> "; " + each).orElse("")
-                + objective(result.objectives(), cell)
-                        .map(each -> "; objective: " + each)
-                        .orElse("") + ")";
+        FailureEffect effect = cell.effect();
+        List<String> figures = new ArrayList<>();
+        if (leadsWithDowntime(effect)) {
+            figures.add("downtime: " + downtime(effect));
+        }
+        if (leadsWithDowntime(effect) || misses(effect, LimitForm.RPO)) {
+            atRisk(effect, false).ifPresent(figures::add);
+            objective(result.objectives(), cell).ifPresent(each -> figures.add("objective: " + each));
+        }
+        figures.addAll(otherMisses(effect));
+        return "'" + FailureTitles.of(result, cell.failure()) + "' (" + String.join("; ", figures) + ")";
+    }
+
+    private static boolean misses(FailureEffect effect, LimitForm kind) {
+        return effect.detail().missed().stream().anyMatch(each -> each.is(kind));
+    }
+
+    /** Returns false if only other limits than the RTO are missed. */
+    private static boolean leadsWithDowntime(FailureEffect effect) {
+        return effect.detail().missed().isEmpty() || misses(effect, LimitForm.RTO);
+    }
+
+    /** Returns a phrase for each missed limit other than the RTO and the RPO, whose figures have columns. */
+    static List<String> otherMisses(FailureEffect effect) {
+        return effect.detail().missed().stream()
+                .filter(each -> !each.is(LimitForm.RTO) && !each.is(LimitForm.RPO))
+                .map(MissedLimit::text)
+                .toList();
     }
 
     /** Returns the recommended change that removes a cell's miss; empty if no single one is shown to do so. */
@@ -455,13 +480,11 @@ public final class AssessmentWords {
                 : "met in " + cell.runsMet() + " of " + cell.runs() + " runs";
     }
 
-    /** Returns the time until service returned, the remaining degradation and the data at risk. */
+    /** Returns the time until service returned, the remaining degradation and the data at risk. A miss comes first. */
     public static String effect(FailureEffect effect) {
-        return effect == null ? "no effect" : String.join("; ", figures(effect));
-    }
-
-    /** Returns the same as separate phrases. The first one always describes the outage. */
-    static List<String> figures(FailureEffect effect) {
+        if (effect == null) {
+            return "no effect";
+        }
         List<String> phrases = new ArrayList<>(outage(effect));
         boolean hasFigure = effect.rto() != null || effect.detail().downtime() != null;
         if (hasFigure && !text(effect.downtime()).equals(downtime(effect))) {
@@ -474,8 +497,11 @@ public final class AssessmentWords {
             }
         }
         workloadsDown(effect, true).ifPresent(each -> phrases.set(0, phrases.get(0) + " (" + each + ")"));
-        atRisk(effect, false).ifPresent(phrases::add);
-        return phrases;
+        int place = leadsWithDowntime(effect) ? phrases.size() : 0;
+        atRisk(effect, false)
+                .ifPresent(each -> phrases.add(misses(effect, LimitForm.RPO) ? place : phrases.size(), each));
+        phrases.addAll(place, otherMisses(effect));
+        return String.join("; ", phrases);
     }
 
     /** Returns the downtime of the service, that of its database, and the reason for an unknown verdict. */

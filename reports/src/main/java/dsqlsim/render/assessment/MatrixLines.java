@@ -127,6 +127,7 @@ public final class MatrixLines {
         if (effect == null) {
             return notes;
         }
+        notes.addAll(AssessmentWords.otherMisses(effect));
         AssessmentWords.workloadsDown(effect, true).ifPresent(notes::add);
         // Another target can have a shorter outage that hits every request.
         if (effect.degradation() != null

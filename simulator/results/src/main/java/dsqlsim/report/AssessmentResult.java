@@ -679,7 +679,7 @@ public record AssessmentResult(
      * @param number the number of the finding, from 1
      * @param architecture the architecture that misses the objectives
      * @param failures the rows of the matrix that it affects
-     * @param objective the limit that its worst target misses: {@code rto} or {@code rpo}
+     * @param objective the limit that its worst target misses, such as {@code rto}, {@code rpo} or {@code duplicates}
      * @param kind a stable name of the cause, such as {@code contention}
      * @param title the cause in a few words
      * @param cause the cause in full sentences

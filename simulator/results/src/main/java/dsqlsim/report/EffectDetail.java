@@ -3,6 +3,7 @@ package dsqlsim.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -22,6 +23,8 @@ import java.util.Map;
  * @param dataLoss the data at risk with its kind; null in older results
  * @param settled the state before and after the failure. In a cell, its abort rates pool the runs of one target.
  * @param workloads the downtime of each workload, if there are several. A cell has the longest of its runs, apart from a rare miss.
+ * @param missed the limits that are missed. A cell has the worst figure of each in the runs of its failing targets. Left out up to
+ *     0.14.0.
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EffectDetail(
@@ -39,16 +42,18 @@ public record EffectDetail(
         Extent downtime,
         @JsonProperty("data-loss") Extent dataLoss,
         SettledState settled,
-        Map<String, Extent> workloads) {
+        Map<String, Extent> workloads,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MissedLimit> missed) {
     /** The reason why the loss of a workload's own region is unknown although the database passes. */
     public static final String UNPLACED = "the file does not say where the application runs";
 
     /** The detail of an older result. */
     public static final EffectDetail NONE =
-            new EffectDetail(false, null, null, null, null, null, false, null, null, null, null, null);
+            new EffectDetail(false, null, null, null, null, null, false, null, null, null, null, null, null);
 
     public EffectDetail {
         workloads = workloads == null ? null : Frozen.map(workloads);
+        missed = Frozen.list(missed);
     }
 
     /** Returns this detail with another data loss. */
@@ -65,7 +70,8 @@ public record EffectDetail(
                 downtime,
                 other,
                 settled,
-                workloads);
+                workloads,
+                missed);
     }
 
     /** Returns this detail without the figures of other runs. */
@@ -82,7 +88,8 @@ public record EffectDetail(
                 downtime,
                 dataLoss,
                 settled,
-                workloads);
+                workloads,
+                missed);
     }
 
     /**

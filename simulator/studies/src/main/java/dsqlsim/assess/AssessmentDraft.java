@@ -160,7 +160,7 @@ final class AssessmentDraft {
                     number,
                     system.architecture().name(),
                     group.failures(),
-                    group.worst().losesData() ? "rpo" : "rto",
+                    group.worst().part().key(),
                     group.cause().kind(),
                     group.title(),
                     FindingCause.explain(group.cause().kind(), group.title(), group.worst()),

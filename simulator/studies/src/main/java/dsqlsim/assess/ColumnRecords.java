@@ -27,6 +27,7 @@ import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FailureHarm;
 import dsqlsim.report.FailureHarm.OutageEnd;
+import dsqlsim.report.MissedLimit;
 import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
@@ -108,7 +109,12 @@ record ColumnRecords(Trials trials) {
                         own.downtime(),
                         own.dataLoss(),
                         trials.normal(row.worst().system()).before(row.state()),
-                        workloads.isEmpty() ? null : workloads));
+                        workloads.isEmpty() ? null : workloads,
+                        MissedLimit.worst(row.targets().stream()
+                                .filter(each -> each.verdict() == Verdict.MISSED)
+                                .flatMap(TargetTrial::details)
+                                .flatMap(each -> each.missed().stream())
+                                .toList())));
     }
 
     /** Returns the transactions that a row costs at the real load. */

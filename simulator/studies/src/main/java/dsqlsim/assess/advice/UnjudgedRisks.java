@@ -97,7 +97,7 @@ public final class UnjudgedRisks {
         Symptom worst = group.worst();
         return new UnjudgedRisk(
                 group.failures(),
-                worst.losesData() ? "rpo" : "rto",
+                worst.part().key(),
                 group.cause().kind(),
                 group.title(),
                 worst.effect(),

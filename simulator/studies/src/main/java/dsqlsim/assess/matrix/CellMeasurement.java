@@ -20,6 +20,7 @@ import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.conclude.MeasuredOutage;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -192,7 +193,12 @@ public record CellMeasurement(
         /** The file says where the application runs, if the failure takes away its region. */
         PLACEMENT,
         /** No transaction takes effect twice, if the file expects that. */
-        DUPLICATES
+        DUPLICATES;
+
+        /** Returns the name of the limit in a result. The place of the application is a condition of the RTO. */
+        public String key() {
+            return (this == PLACEMENT ? RTO : this).name().toLowerCase(Locale.ROOT);
+        }
     }
 
     /** Returns the measurement of a run that stands for a target, with that target's verdict, data at risk and reason for an unknown verdict. */

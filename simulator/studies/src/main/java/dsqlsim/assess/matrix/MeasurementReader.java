@@ -29,6 +29,7 @@ import dsqlsim.report.FaultEvidence;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.MissedLimit;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.RunDoubt;
 import dsqlsim.report.RunResult;
@@ -252,7 +253,8 @@ public final class MeasurementReader {
                 downtime,
                 fault.dataLoss(),
                 style == RunStyle.RESTORE ? null : fault.findings().settled(),
-                countsFromRepair || scenario.workloads().size() == 1 ? null : downtimeByWorkload());
+                countsFromRepair || scenario.workloads().size() == 1 ? null : downtimeByWorkload(),
+                MissedLimit.in(new DuplicateBan(scenario).judged(outcome), scale));
     }
 
     private Map<String, Extent> downtimeByWorkload() {

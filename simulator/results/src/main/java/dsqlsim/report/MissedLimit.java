@@ -1,0 +1,68 @@
+package dsqlsim.report;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dsqlsim.report.StatedLimit.LimitForm;
+import dsqlsim.text.Figures;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A limit that a failure misses.
+ *
+ * @param limit the limit
+ * @param value the figure that misses it, at the real load; left out for an RTO and an RPO, whose figures the effect has
+ */
+public record MissedLimit(
+        @JsonProperty(required = true) LimitResult limit,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double value) {
+
+    /** Returns the limits that a run misses. {@code scale} is the number of real transactions per simulated one. */
+    public static List<MissedLimit> in(RunResult result, double scale) {
+        return result.limits().stream()
+                .filter(each -> each.verdict() == Verdict.MISSED)
+                .map(limit -> new MissedLimit(
+                        limit,
+                        result.expectations().stream()
+                                .filter(each ->
+                                        StatedLimit.expectation(each.text()).equals(limit.limit()))
+                                .filter(each -> each.value() != null)
+                                .map(each ->
+                                        "count".equals(each.unit()) ? Math.rint(scale * each.value()) : each.value())
+                                .findFirst()
+                                .orElse(null)))
+                .toList();
+    }
+
+    /** Returns the worst miss of each limit. The faults of different targets share their objective. */
+    public static List<MissedLimit> worst(List<MissedLimit> all) {
+        Map<String, MissedLimit> worst = new LinkedHashMap<>();
+        all.forEach(each -> worst.merge(
+                each.name() + each.bound(), each, (one, other) -> other.excess() > one.excess() ? other : one));
+        return List.copyOf(worst.values());
+    }
+
+    public boolean is(LimitForm kind) {
+        return limit.limit().kind() == kind;
+    }
+
+    /** Returns the figure with its limit, such as {@code duplicates: 2, limit 0}. */
+    public String text() {
+        return name() + ": " + Figures.value(value, limit.unit()) + ", limit " + bound();
+    }
+
+    private String name() {
+        return limit.metric() + (limit.scope().isEmpty() ? "" : "(" + String.join(", ", limit.scope()) + ")");
+    }
+
+    private String bound() {
+        return (List.of("<=", "==").contains(limit.comparison()) ? "" : limit.comparison() + " ")
+                + Figures.value(limit.bound(), limit.unit());
+    }
+
+    private double excess() {
+        return value == null || limit.bound() == null ? 0 : Math.abs(value - limit.bound());
+    }
+}
