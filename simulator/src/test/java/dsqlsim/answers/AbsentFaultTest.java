@@ -23,7 +23,7 @@ class AbsentFaultTest {
             duration: 70s
             topology: {architecture: aurora-multi-az, regions: [us-east-1]}
             workload: [{name: app, arrivals: 3/s, transactions: {writes: 1}, timeout: 2s}]
-            faults: [{id: dice, at: 5s, for: 20s, random: {kinds: [zone-outage], mtbf: %s, mttr: 2s}}]
+            faults: [{id: random, at: 5s, for: 20s, random: {kinds: [zone-outage], mtbf: %s, mttr: 2s}}]
             """;
 
     @ParameterizedTest
@@ -33,10 +33,10 @@ class AbsentFaultTest {
         CommandAnswer run = CommandAnswer.of(objective, "run", "--repeat", "8");
         assertThat(run.text()).contains("No fault was injected");
         assertThat(run.badge()).as(run.text()).isEqualTo(status);
-        assertThat(run.junit()).contains("RTO of dice");
+        assertThat(run.junit()).contains("RTO of random");
         CommandAnswer stored = CommandAnswer.of(objective, "run", "--repeat", "8", "--out", folder.toString());
         assertThat(stored.badge()).as(stored.text()).isEqualTo(status);
-        String expectations = SYSTEM.formatted(mtbf) + "expect: [rto <= %s, rto <= %<s during dice]\n".formatted(rto);
+        String expectations = SYSTEM.formatted(mtbf) + "expect: [rto <= %s, rto <= %<s during random]\n".formatted(rto);
         CommandAnswer expected = CommandAnswer.of(expectations, "run", "--repeat", "8");
         assertThat(expected.badge()).as(expected.text()).isEqualTo(status);
     }
@@ -49,6 +49,16 @@ class AbsentFaultTest {
         CommandAnswer compared = CommandAnswer.of(objective, "compare", "--architectures", "aurora-multi-az");
         assertThat(compared.badge()).as(compared.text()).isEqualTo(status);
         assertThat(compared.text()).contains(status == PassStatus.UNKNOWN ? "no fault occurred" : "Fault: random");
+    }
+
+    @Test
+    void anotherFaultDoesNotStandForItInAComparison() throws Exception {
+        String text =
+                SYSTEM.formatted("24h").replace("faults: [", "faults: [{at: 2s, for: 1s, pause: {role: writer}}, ");
+        CommandAnswer compared =
+                CommandAnswer.of(text + "objectives: {rto: 70s}", "compare", "--architectures", "aurora-multi-az");
+        assertThat(compared.badge()).as(compared.text()).isEqualTo(PassStatus.UNKNOWN);
+        assertThat(compared.text()).contains("fault random did not occur");
     }
 
     @Test

@@ -54,7 +54,7 @@ class TwentySeedsTest {
             """;
 
     private static final String RANDOM_CRASHES =
-            "faults: [{id: dice, at: 10s, for: 20s, random: {kinds: [crash], mtbf: 20s, mttr: 20s}}]\n";
+            "faults: [{id: random, at: 10s, for: 20s, random: {kinds: [crash], mtbf: 20s, mttr: 20s}}]\n";
 
     private static RunResult result(String text) {
         return Dsqlsim.yaml(text).run().result();
@@ -110,15 +110,15 @@ class TwentySeedsTest {
 
     @Test
     void theObjectiveOfARandomFaultThatSparesTheFirstSeedIsConfirmed() {
-        RunResult result = result(AURORA + RANDOM_CRASHES + "objectives: {rto: 2s}\nseed: 7");
+        RunResult result = result(AURORA + RANDOM_CRASHES + "objectives: {rto: 2s}\nseed: 2");
         assertThat(result.faults()).isEmpty();
-        assertThat(result.verdictOn(new StatedLimit(LimitForm.RTO, "dice"))).isEqualTo(Verdict.MISSED);
+        assertThat(result.verdictOn(new StatedLimit(LimitForm.RTO, "random"))).isEqualTo(Verdict.MISSED);
         assertThat(PassStatus.of(result)).isEqualTo(PassStatus.FAIL);
     }
 
     @Test
     void aLimitThatNoFurtherSeedJudgesNeedsItsFaultInTheStatedRun() {
-        RunResult result = result(AURORA + RANDOM_CRASHES + "expect: [violations == 0]\nseed: 7");
+        RunResult result = result(AURORA + RANDOM_CRASHES + "expect: [violations == 0]\nseed: 2");
         assertThat(result.faults()).isEmpty();
         assertThat(PassStatus.of(result)).isEqualTo(PassStatus.UNKNOWN);
     }
@@ -206,6 +206,19 @@ class TwentySeedsTest {
                 .contains("measure.confirm-budget to " + found.decidingBudget());
         assertThat(PassStatus.of(result(text + "settings: {measure.confirm-budget: " + found.decidingBudget() + "}")))
                 .isEqualTo(PassStatus.PASS);
+    }
+
+    /** The first seed has no failover, but many others do. */
+    @ParameterizedTest
+    @ValueSource(strings = {"--latin-hypercube", "--sobol"})
+    void aSampledPointOfASweepIsConfirmed(String design) throws Exception {
+        String text = AURORA + """
+                faults: [{at: 20s, for: 3500ms, pause: {role: writer}}]
+                expect: [events(failover-started) == 0]
+                """;
+        CommandAnswer sweep = CommandAnswer.of(text, "sweep", "--vary", "duration=40s,45s", design, "2");
+        assertThat(sweep.status()).as(sweep.text()).isOne();
+        assertThat(sweep.text()).contains("FAIL").doesNotContain("PASS");
     }
 
     @Test

@@ -210,6 +210,17 @@ public final class Settings {
         return reads == null ? law : reads.noteOnUse(id, law);
     }
 
+    /** Returns the distributions that the scenario sets. It does not count as a read. */
+    public List<Distribution> overriddenDistributions() {
+        List<Distribution> all = new ArrayList<>();
+        settings.forEach((id, setting) -> {
+            if (setting.overridden() && values.get(id) instanceof Distribution law) {
+                all.add(law);
+            }
+        });
+        return all;
+    }
+
     /** Returns the length of a recovery step together with its id. */
     public TimerSetting timer(String id) {
         return new TimerSetting(id, distribution(id));

@@ -17,7 +17,7 @@ public enum MetricKind {
     INTERNAL_WAIT,
     /** Aborts and retries. */
     ABORTS,
-    /** Stale reads, lost updates and other effects that no client is told about. */
+    /** Stale reads, lost updates and other effects that clients see without an error. */
     ANOMALIES,
     CLUSTER_SIZE,
     EVENTS,

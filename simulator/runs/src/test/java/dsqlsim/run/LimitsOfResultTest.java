@@ -59,11 +59,11 @@ class LimitsOfResultTest {
     @Test
     void theObjectiveOfARandomFaultThatDidNotOccurIsUnknown() throws Exception {
         RunResult result = run("""
-                faults: [{id: dice, at: 10s, random: {kinds: [crash], mtbf: 24h, mttr: 2s}}]
+                faults: [{id: random, at: 10s, random: {kinds: [crash], mtbf: 24h, mttr: 2s}}]
                 objectives: {rto: 30s}
                 """);
         assertThat(result.faults()).isEmpty();
-        assertThat(result.verdictOn(new StatedLimit(LimitForm.RTO, "dice"))).isEqualTo(Verdict.UNKNOWN);
+        assertThat(result.verdictOn(new StatedLimit(LimitForm.RTO, "random"))).isEqualTo(Verdict.UNKNOWN);
         assertThat(VerdictRules.verdict(result)).isEqualTo(Verdict.UNKNOWN);
         assertThat(StudySummary.of(result, List.of(), null, null, null).status())
                 .isEqualTo(RunStatus.UNKNOWN);

@@ -9,6 +9,8 @@ import dsqlsim.evidence.FidelityLadder.LadderPurpose;
 import dsqlsim.evidence.RunRequest;
 import dsqlsim.evidence.ShareTest;
 import dsqlsim.parallel.Tasks;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.Limit;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
 import dsqlsim.run.play.Options;
@@ -48,7 +50,7 @@ record StrikeCase(Task first, CaseEvidence<DesignRun> tested, List<DesignRun> ad
         RunRequest start = shorten ? report.loaded() : report.whole();
         FidelityLadder ladder =
                 new FidelityLadder(LadderPurpose.VERDICT, start, ShareTest.required(scenario.settings()), made.size());
-        CaseEvidence<DesignRun> tested = CaseRunner.test(ladder, tasks, execute, raise);
+        CaseEvidence<DesignRun> tested = ifAllFaultsOccurred(scenario, CaseRunner.test(ladder, tasks, execute, raise));
         List<DesignRun> added = ComparedExpectations.added(made, tested.runs(), execute);
         return new StrikeCase(
                 first,
@@ -58,6 +60,23 @@ record StrikeCase(Task first, CaseEvidence<DesignRun> tested, List<DesignRun> ad
                         .filter(DesignRun::failed)
                         .findFirst()
                         .orElse(null));
+    }
+
+    /** Withholds a pass if no run injected one of the faults that have an objective. */
+    private static CaseEvidence<DesignRun> ifAllFaultsOccurred(Scenario scenario, CaseEvidence<DesignRun> tested) {
+        if (tested.verdict() != Verdict.MET) {
+            return tested;
+        }
+        List<FaultResult> occurred = tested.runs().stream()
+                .filter(each -> !each.failed())
+                .flatMap(each -> each.detail().faults().stream())
+                .toList();
+        return scenario.limits().stream()
+                .map(Limit::id)
+                .filter(each -> each.isOfAbsentFault(occurred))
+                .findFirst()
+                .map(each -> tested.unverified("the fault " + each.subject() + " did not occur; raise 'duration'"))
+                .orElse(tested);
     }
 
     /** Returns the evidence on an architecture. The worst replication decides a strike that has no share test. */

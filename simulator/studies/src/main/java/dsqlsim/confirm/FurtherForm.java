@@ -2,7 +2,6 @@ package dsqlsim.confirm;
 
 import dsqlsim.metric.Metric;
 import dsqlsim.metric.MetricCatalog;
-import dsqlsim.random.Distribution;
 import dsqlsim.report.Confirmation;
 import dsqlsim.report.Limit;
 import dsqlsim.report.StatedLimit;
@@ -11,7 +10,7 @@ import dsqlsim.run.conclude.RunLimits;
 import dsqlsim.run.estimate.CopyDoubt;
 import dsqlsim.run.estimate.ShortCopy;
 import dsqlsim.run.play.Options;
-import dsqlsim.run.scale.LatencyMargin;
+import dsqlsim.run.scale.RareDelay;
 import dsqlsim.run.scale.RunFidelity;
 import dsqlsim.run.scale.ScaleModel;
 import dsqlsim.scenario.Scenario;
@@ -37,12 +36,6 @@ record FurtherForm(boolean copy, boolean approximate, long mostEvents, LongFunct
     /** A large estimate gets this part of the budget. That leaves room for the runs that were discarded before it. */
     private static final int ESTIMATE_SHARES = Confirmation.ENOUGH_RUNS + 2;
 
-    /** Client work counts with this quantile, because twenty whole runs can have a million requests. */
-    private static final double RAREST_WORK = 1 - 1e-6;
-
-    /** A short run shows the effect of work that takes at most this many times the usual work. */
-    private static final double UNUSUAL_WORK_FACTOR = 10;
-
     /**
      * Returns the forms in the order in which they are tried. Exactly one of them is no copy.
      *
@@ -59,13 +52,14 @@ record FurtherForm(boolean copy, boolean approximate, long mostEvents, LongFunct
                 .anyMatch(each -> MetricCatalog.of(each.metric()).isCountedByChecks());
         Options options = FurtherRun.options(firstSeed, checks);
         Scenario brief = BriefScenario.of(scenario);
-        boolean calm = !hasRareLongWork(scenario);
+        boolean calm = !RareDelay.isIn(scenario);
         boolean shortens = calm
                 && !checks
                 && !scenario.faults().isEmpty()
                 && expected.stream().allMatch(ShortCopy::keeps);
-        boolean scales =
-                scenario.settings().on(ScaleModel.SETTING) && expected.stream().allMatch(FurtherForm::isReproduced);
+        boolean scales = calm
+                && scenario.settings().on(ScaleModel.SETTING)
+                && expected.stream().allMatch(FurtherForm::isReproduced);
         // A run that followed its recovery shows how long the others must be allowed to last.
         Scenario bounded =
                 brief.exact().lasting(Math.max(scenario.durationNanos(), Math.round(stated.seconds() * 1e9)));
@@ -80,7 +74,7 @@ record FurtherForm(boolean copy, boolean approximate, long mostEvents, LongFunct
                     && (!model.scalesLoad() || CopyDoubt.before(bounded).isEmpty())) {
                 forms.add(shortened(scaled, stated, options));
             }
-        } else if (scales && calm && stated.events() > 2 * SMALL_ESTIMATE_EVENTS) {
+        } else if (scales && stated.events() > 2 * SMALL_ESTIMATE_EVENTS) {
             forms.add(estimated(brief, SMALL_ESTIMATE_EVENTS, options));
         }
         if (shortens && !scenario.isEstimate()) {
@@ -91,18 +85,6 @@ record FurtherForm(boolean copy, boolean approximate, long mostEvents, LongFunct
             forms.add(estimated(brief, budget / ESTIMATE_SHARES, options));
         }
         return forms;
-    }
-
-    /** Returns true if a rare request can hold a connection or a lock until others are late. A cheap copy can lack that request. */
-    private static boolean hasRareLongWork(Scenario scenario) {
-        List<Distribution> work = scenario.workloads().stream()
-                .flatMap(each -> each.transactions().stream())
-                .map(each -> each.work())
-                .toList();
-        double usualNanos =
-                work.stream().mapToDouble(each -> each.quantile(0.5)).min().orElse(0);
-        double longNanos = Math.max((double) LatencyMargin.strictestNanos(scenario), UNUSUAL_WORK_FACTOR * usualNanos);
-        return work.stream().anyMatch(each -> each.quantile(RAREST_WORK) > longNanos);
     }
 
     /** A smaller load keeps times, shares and rates. It does not keep counts, events, anomalies or the extremes of a series. */

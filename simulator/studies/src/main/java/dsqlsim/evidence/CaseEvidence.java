@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
@@ -69,6 +70,13 @@ public record CaseEvidence<R extends CaseRun>(List<ShareVerdict<R>> tests) {
         List<ShareVerdict<R>> all = new ArrayList<>(tests);
         all.addAll(other.tests);
         return new CaseEvidence<>(all);
+    }
+
+    /** Returns the runs of a passing share test as UNKNOWN, for a reason that no single run shows. */
+    public CaseEvidence<R> unverified(String reason) {
+        RunShare own = Objects.requireNonNull(share());
+        RunShare explained = new RunShare(own.runs(), own.met(), own.required(), reason);
+        return of(new ShareVerdict<>(VerdictRules.ifTested(verdict(), false), runs(), supporting(), explained));
     }
 
     /** Returns the worst verdict of any target; null if no objective applies. */

@@ -84,10 +84,10 @@ public record SweepConfirmation(boolean makesRuns, Tasks tasks, PointProgress pr
         }
     }
 
-    /** Returns true if the points of a plan can have too few runs to pass. A sampled design judges no single point. */
+    /** Returns true if the points of a plan can have too few runs to pass. */
     public static boolean appliesTo(StudyPlan plan) {
         int leastRuns = plan.precision().isEmpty() ? plan.repeat() : plan.least();
-        return plan.design() == null && !plan.oneRun() && leastRuns < Confirmation.ENOUGH_RUNS;
+        return !plan.oneRun() && leastRuns < Confirmation.ENOUGH_RUNS;
     }
 
     /** Returns the confirmations by point. A study of another version or model gets no further run. */

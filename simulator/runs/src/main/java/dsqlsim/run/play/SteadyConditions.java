@@ -11,6 +11,7 @@ import dsqlsim.ledger.AcuRange;
 import dsqlsim.ledger.Settings;
 import dsqlsim.run.drive.ScenarioTimers;
 import dsqlsim.run.scale.LoadEstimate;
+import dsqlsim.run.scale.RareDelay;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.service.Clusters;
 import dsqlsim.workload.ArrivalsSpec;
@@ -159,6 +160,9 @@ public final class SteadyConditions {
                 || scenario.faults().stream()
                         .anyMatch(each -> FaultTrait.AFFECTS_CLOCKS.holdsFor(each) && !losesSync(each))) {
             return "wrong clocks, random faults and planted bugs can have an effect at any time";
+        }
+        if (RareDelay.isIn(scenario)) {
+            return RareDelay.CLAUSE;
         }
         return scenario.stopAttempts() == 0 && scenario.workloads().stream().allMatch(this::isSteady)
                 ? null

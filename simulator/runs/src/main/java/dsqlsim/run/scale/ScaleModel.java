@@ -230,7 +230,7 @@ public record ScaleModel(
         if (scenario.stopAttempts() > 0) {
             return "'stop' counts its attempts";
         }
-        return null;
+        return RareDelay.isIn(scenario) ? RareDelay.CLAUSE : null;
     }
 
     private static long heartbeatNanos(Scenario scenario) {
@@ -255,6 +255,9 @@ public record ScaleModel(
         }
         if (scenario.faults().stream().anyMatch(each -> LatencyMargin.isFine(scenario, each))) {
             return atFullSize("an RTO below a second needs every request");
+        }
+        if (scalesLoad() && RareDelay.isIn(scenario)) {
+            return atFullSize(RareDelay.CLAUSE);
         }
         if (JudgedFaults.canViolateSafety(scenario)) {
             return atFullSize("a safety violation is more likely at the real load");

@@ -1,0 +1,127 @@
+package dsqlsim.run.scale;
+
+import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.fault.Impair;
+import dsqlsim.random.Distribution;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.WorkloadSpec;
+import dsqlsim.workload.WorkloadSpec.TransactionSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Finds a stated distribution with a rare, long sample that can make other requests late. A copy with fewer requests
+ * can lack that sample, so such a scenario needs its whole duration and its real load.
+ */
+public final class RareDelay {
+    /** The reason why such a scenario has no cheaper copy, as a clause. */
+    public static final String CLAUSE = "a rare, long delay can make other requests late";
+
+    /** A delay counts if at least this share of the whole runs has it. A pass tolerates rarer misses. */
+    private static final double SHARE_OF_RUNS = 0.05;
+
+    /** A short run shows the effect of a delay of at most this many times the usual one. */
+    private static final double UNUSUAL_FACTOR = 10;
+
+    /** An upper estimate of the samples that one request takes from a delay of the network or of a server. */
+    private static final double SAMPLES_PER_REQUEST = 100;
+
+    /** Requests can queue after the loss of one connection if at most this many are spare. */
+    private static final double FEW_CONNECTIONS = 5;
+
+    private final Scenario scenario;
+    private final double marginNanos;
+
+    /** The share of the requests that are longer than the longest one that counts. */
+    private final double tailShare;
+
+    private RareDelay(Scenario scenario) {
+        this.scenario = scenario;
+        marginNanos = (double) LatencyMargin.strictestNanos(scenario);
+        tailShare = SHARE_OF_RUNS / Math.max(1, LoadEstimate.rate(scenario) * scenario.durationNanos() / 1e9);
+    }
+
+    public static boolean isIn(Scenario scenario) {
+        RareDelay rule = new RareDelay(scenario);
+        return rule.isInDatabase() || rule.isInClientWork();
+    }
+
+    /** All requests share the links and servers. A delay that is usually long is a timer, which every copy samples. */
+    private boolean isInDatabase() {
+        List<Distribution> delays = new ArrayList<>(scenario.settings().overriddenDistributions());
+        scenario.network().forEach(each -> delays.add(each.delay()));
+        scenario.faults().forEach(each -> {
+            if (each.action() instanceof Impair impair) {
+                delays.add(impair.impairment().delay());
+                delays.add(impair.impairment().jitter());
+            }
+        });
+        return delays.stream()
+                .anyMatch(each -> each.median() < marginNanos
+                        && isLong(longestNanos(each, SAMPLES_PER_REQUEST), (double) each.median()));
+    }
+
+    /** Client work delays other requests only through its connection and its locks. DSQL takes no locks. */
+    private boolean isInClientWork() {
+        double usualNanos = scenario.workloads().stream()
+                .flatMap(each -> each.transactions().stream())
+                .mapToDouble(RareDelay::usualWorkNanos)
+                .min()
+                .orElse(0);
+        double lockedNanos = 0;
+        for (WorkloadSpec workload : scenario.workloads()) {
+            for (TransactionSpec type : workload.transactions()) {
+                double nanos = longestNanos(type.work(), 1);
+                if (!isLong(nanos, usualNanos)) {
+                    continue;
+                }
+                if (spareConnections(workload) <= FEW_CONNECTIONS * burstSize(type)) {
+                    return true;
+                }
+                if (RowContention.claims(type)) {
+                    lockedNanos = Math.max(lockedNanos, nanos);
+                }
+            }
+        }
+        return lockedNanos > 0
+                && scenario.topology().design().family() != Family.DSQL
+                && RowContention.mostClaimsPerSecond(scenario) * lockedNanos / 1e9 >= 1;
+    }
+
+    private double longestNanos(Distribution delay, double samplesPerRequest) {
+        return (double) delay.quantile(1 - Math.max(1e-12, tailShare / samplesPerRequest));
+    }
+
+    private boolean isLong(double nanos, double usualNanos) {
+        return nanos > Math.max(marginNanos, UNUSUAL_FACTOR * usualNanos);
+    }
+
+    /** The {@code work} of a type with steps is an upper bound, so its usual work is that of the steps that always run. */
+    private static double usualWorkNanos(TransactionSpec type) {
+        Stream<Distribution> work = type.script() == null
+                ? Stream.of(type.work())
+                : type.script().steps().stream()
+                        .filter(each -> each.work() != null && each.when() == null)
+                        .map(each -> each.work());
+        return work.mapToDouble(each -> (double) each.median()).sum();
+    }
+
+    private static double burstSize(TransactionSpec type) {
+        return type.script() == null || type.script().burst() == null
+                ? 1
+                : type.script().burst().size();
+    }
+
+    /** Each client of a closed loop waits for its own request, so their number limits the connections too. */
+    private static double spareConnections(WorkloadSpec workload) {
+        int pool = workload.connections().pool();
+        double busy = workload.transactions().stream()
+                .mapToDouble(each -> LoadEstimate.rate(workload, each) * LoadEstimate.leastSeconds(each))
+                .sum();
+        return workload.arrivals() instanceof ArrivalsSpec.Closed closed
+                ? Math.min(closed.count(), pool - busy)
+                : pool - busy;
+    }
+}

@@ -1,0 +1,85 @@
+package dsqlsim.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dsqlsim.cli.CommandAnswer;
+import dsqlsim.report.PassStatus;
+import dsqlsim.run.play.SteadyConditions;
+import dsqlsim.run.scale.RareDelay;
+import dsqlsim.run.scale.ScaleModel;
+import dsqlsim.scenario.Scenario;
+import dsqlsim.scenario.parse.ScenarioReader;
+import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A copy can lack a rare, long delay. No command may therefore pass on copies if that delay can block others. */
+@Tag("slow")
+class RareDelayTest {
+    private static final String SYSTEM = """
+            dsqlsim: 1
+            duration: 5m
+            topology: {architecture: aurora-multi-az, regions: [us-east-1]}
+            workload: [{name: app, arrivals: %s/s, %s}]
+            faults: [{at: 10s, for: 1s, pause: {role: writer}}]
+            objectives: {rto: 10s}
+            %s
+            """;
+
+    private static final String RARE_WORK = "transactions: {reads: 1, writes: 1, work: 'mix(99.98% 2ms, 0.02% 40s)'}";
+
+    /** Half of the seeds miss, usually long after service has settled. */
+    @Test
+    void aComparisonSeesARareRequestThatHoldsThePool() throws Exception {
+        String text = SYSTEM.formatted(10, RARE_WORK + ", connections: {pool: 1}", "seed: 3");
+        CommandAnswer compared = CommandAnswer.of(text, "compare", "--architectures", "aurora-multi-az");
+        assertThat(compared.badge()).as(compared.text()).isEqualTo(PassStatus.FAIL);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            true  | RARE, keys: {space: 100}                                    |
+            false | RARE, keys: {space: 10000000}, connections: {pool: 200}     |
+            false | transactions: {writes: 1, work: 2s}, keys: {space: 10000000} |
+            false | transactions: {writes: 1}                                   | settings: {aurora.promotion-time: 'mix(99% 5s, 1% 5m)'}
+            true  | transactions: {writes: 1}                                   | settings: {network.zone: 'mix(99.99999% 1ms, 0.00001% 40s)'}
+            true  | transactions: {steps: [{work: 'mix(99.99% 1ms, 0.01% 40s)'}]}, connections: {pool: 4} |
+            """)
+    void onlyADelayThatCanBlockOthersRulesOutCopies(boolean blocks, String load, String rest) throws Exception {
+        String text = SYSTEM.formatted(1000, load.replace("RARE", RARE_WORK), rest == null ? "" : rest);
+        Scenario scenario = ScenarioReader.read("a.yaml", text, List.of());
+        String reason = blocks ? RareDelay.CLAUSE : null;
+        assertThat(new SteadyConditions(scenario).whyUnsampled(scenario.durationNanos()))
+                .isEqualTo(reason);
+        if (blocks) {
+            assertThat(ScaleModel.of(scenario).obstacle()).isEqualTo(reason);
+        }
+    }
+
+    /** About half of the runs have a request that blocks the pool, or the only row, for four times the limit. */
+    @Test
+    @Tag("manual")
+    @Searched(SearchArea.OTHER)
+    void noCommandPassesARareBlockingRequest() throws Exception {
+        for (int number : Campaign.seeds(1)) {
+            FeatureChoices choices = new FeatureChoices(number, Map.of());
+            int rate = choices.between(5, 80);
+            double percent = 0.2 / rate;
+            String load = "transactions: {writes: 1, work: 'mix(%s%% 1ms, %s%% 40s)'}, %s"
+                    .formatted(100 - percent, percent, choices.any("connections: {pool: 1}", "keys: {space: 1}"));
+            String text = Campaign.input("scenario.yaml", SYSTEM.formatted(rate, load, "seed: " + number));
+            for (CommandAnswer answer : List.of(
+                    CommandAnswer.of(text, "run"),
+                    CommandAnswer.of(text, "run", "--estimate", "--set", "measure.estimate-budget=100000"),
+                    CommandAnswer.of(text, "compare", "--architectures", "aurora-multi-az"))) {
+                assertThat(answer.badge()).as(answer.text()).isNotEqualTo(PassStatus.PASS);
+            }
+        }
+    }
+}
