@@ -33,6 +33,10 @@ public record MetricPeriod(PeriodType kind, @Nullable String fault) {
         return new MetricPeriod(PeriodType.DURING, fault);
     }
 
+    public static MetricPeriod settled(String fault) {
+        return new MetricPeriod(PeriodType.SETTLED, fault);
+    }
+
     /** Reads the words after {@code during}. Any other text is the id of a fault. */
     public static MetricPeriod parse(String text) {
         for (PeriodType kind : PeriodType.values()) {

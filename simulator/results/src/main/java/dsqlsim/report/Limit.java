@@ -10,12 +10,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One half of a fault's objective, or one line of {@code expect}. Only {@link VerdictRules#judge} gives it a verdict.
+ * One limit of an objective, or one line of {@code expect}. Only {@link VerdictRules#judge} gives it a verdict.
  *
  * @param bound in seconds, as a share from 0 to 1, or per second. For a safety check it is 1, which stands for {@code safetyVerdict}.
  * @param unit as results write it; null for a safety check
  * @param safetyVerdict the verdict with which a safety check is compared; otherwise null
  * @param line the line of an expectation in its file, from 1; otherwise 0
+ * @param ofState true if an objective's {@code aborts} or {@code latency} states it. It has the form of an expectation.
  */
 public record Limit(
         StatedLimit id,
@@ -24,7 +25,15 @@ public record Limit(
         double bound,
         @Nullable String unit,
         @Nullable String safetyVerdict,
-        int line) {
+        int line,
+        boolean ofState) {
+
+    /** Returns an objective's limit on one workload in a steady state. {@code written} is the bound as a scenario writes it. */
+    public static Limit ofState(MetricKey metric, double bound, String written, String unit) {
+        String text = metric.in(MetricPeriod.WHOLE).text() + " <= " + written + " during "
+                + metric.period().text();
+        return new Limit(StatedLimit.expectation(text), metric, LimitComparator.AT_MOST, bound, unit, null, 0, true);
+    }
 
     /** Returns the limits of a fault's objective. Each half is in seconds, and is null if it is not stated. */
     public static List<Limit> ofObjective(String fault, @Nullable Double rto, @Nullable Double rpo) {
@@ -46,7 +55,7 @@ public record Limit(
 
     private static Limit half(LimitForm form, MetricName name, String fault, double seconds) {
         MetricKey metric = MetricKey.of(name).in(MetricPeriod.during(fault));
-        return new Limit(new StatedLimit(form, fault), metric, LimitComparator.AT_MOST, seconds, "s", null, 0);
+        return new Limit(new StatedLimit(form, fault), metric, LimitComparator.AT_MOST, seconds, "s", null, 0, false);
     }
 
     public boolean isExpectation() {

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One half of an objective or one expectation, with the figure that it limits.
+ * One limit of an objective or one expectation, with the figure that it limits.
  *
  * @param limit the identity of the limit
  * @param metric the name of the metric, such as {@code rto} or {@code latency.commit.p99}; {@code data-at-risk} for an RPO objective
@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param period {@code whole}, {@code before}, {@code after} or a fault's id. That id can follow {@code recovery} or {@code settled}.
  * @param verdict the verdict; left out if the objective of another fault takes its place
  * @param certain true if it is met, and no other seed can miss it; otherwise left out
+ * @param objective true if an objective's {@code aborts} or {@code latency} states it; otherwise left out. The result also lists it
+ *     as an expectation.
+ * @param value the figure of such a limit, in the unit of the bound; of repeated runs, the worst. Left out without a sample.
  */
 @JsonPropertyOrder({
     "limit",
@@ -30,7 +33,9 @@ import org.jspecify.annotations.Nullable;
     "safety-verdict",
     "period",
     "verdict",
-    "certain"
+    "certain",
+    "objective",
+    "value"
 })
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LimitResult(
@@ -43,7 +48,9 @@ public record LimitResult(
         @JsonProperty("safety-verdict") @Nullable String safetyVerdict,
         @JsonProperty(required = true) String period,
         @Nullable Verdict verdict,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean certain) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean certain,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean objective,
+        @Nullable Double value) {
 
     public LimitResult {
         scope = Frozen.list(scope);
@@ -60,10 +67,16 @@ public record LimitResult(
                 of.safetyVerdict(),
                 of.period().text(),
                 verdict,
-                certain);
+                certain,
+                of.ofState(),
+                null);
     }
 
     public LimitResult with(@Nullable Verdict other) {
+        return with(other, value);
+    }
+
+    public LimitResult with(@Nullable Verdict other, @Nullable Double figure) {
         return new LimitResult(
                 limit,
                 metric,
@@ -74,7 +87,9 @@ public record LimitResult(
                 safetyVerdict,
                 period,
                 other,
-                certain && other == Verdict.MET);
+                certain && other == Verdict.MET,
+                objective,
+                figure);
     }
 
     /** Returns true for the objective of a fault that a run never injected. Only this record has its verdict. */
@@ -82,8 +97,13 @@ public record LimitResult(
         return limit.isOfAbsentFault(faults);
     }
 
-    /** Returns this record with the verdict that its expectation or its fault shows. */
+    /** Returns this record with the verdict and the figure that its expectation or its fault shows. */
     LimitResult asIn(List<ExpectationResult> expectations, List<FaultResult> faults) {
-        return isOfAbsentFault(faults) ? this : with(limit.verdictIn(expectations, faults, List.of()));
+        Double figure = expectations.stream()
+                .filter(each -> objective && each.text().equals(limit.subject()))
+                .findFirst()
+                .map(each -> each.worst() == null ? each.value() : each.worst())
+                .orElse(null);
+        return isOfAbsentFault(faults) ? this : with(limit.verdictIn(expectations, faults, List.of()), figure);
     }
 }

@@ -29,7 +29,7 @@ public record StatedLimit(
         /** The RPO objective of a fault. */
         @JsonProperty("rpo")
         RPO,
-        /** A line of {@code expect}. */
+        /** A line of {@code expect}, or the line that an objective's {@code aborts} or {@code latency} stands for. */
         @JsonProperty("expectation")
         EXPECTATION,
         /** The rule that an objective covers each outage and each data loss. */

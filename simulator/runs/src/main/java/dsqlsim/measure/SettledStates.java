@@ -62,7 +62,17 @@ public final class SettledStates {
     /** The status of a fault, and the slices behind its figures. */
     private record Selection(SettledStatus status, List<TimeSlice> slices) {}
 
-    private record SelectionKey(PeriodKind kind, int fault, boolean forTable) {}
+    /** The readers of a selection. */
+    private enum SelectionUse {
+        /** The state of a fault, which begins after its last outage. */
+        FAULT,
+        /** A workload's table, whose periods also end at the repair of another fault. */
+        TABLE,
+        /** An objective's limits, which also judge a steady state in which some requests keep failing. */
+        OBJECTIVE
+    }
+
+    private record SelectionKey(PeriodKind kind, int fault, SelectionUse use) {}
 
     private final Recorder recorder;
     private final StateSlices slices;
@@ -102,25 +112,28 @@ public final class SettledStates {
         return new TimedList<>(outages, each -> TimedList.nanos(each.from()));
     }
 
-    /** Gives each fault that settled its phase. */
+    /** Gives each fault with a steady state its phase. */
     void definePhases() {
         for (int fault = 0; fault < recorder.plan.faults().size(); fault++) {
-            Selection found = select(fault);
-            if (found != null && found.status == SettledStatus.SETTLED) {
+            Selection found = select(fault, SelectionUse.OBJECTIVE);
+            if (found != null && found.status.isSteady()) {
                 recorder.phases.settle(fault, period(found.slices));
             }
         }
     }
 
-    /** Returns the reason why a fault has no settled phase, as a clause; empty if it has one. */
-    public String whyUnsettled(int fault) {
-        Selection found = select(fault);
-        return found == null ? "the fault was not injected, or responds to another" : found.status.reason();
+    /** Returns the reason why a fault has no settled phase, as a clause; empty if it has one. An objective accepts each steady state. */
+    public String whyUnsettled(int fault, boolean ofObjective) {
+        Selection found = select(fault, ofObjective ? SelectionUse.OBJECTIVE : SelectionUse.FAULT);
+        if (found == null) {
+            return "the fault was not injected, or responds to another";
+        }
+        return ofObjective && found.status.isSteady() ? "" : found.status.reason();
     }
 
     /** Returns the state around a fault; null for a response. {@code pools} gives each workload's simulated pool, or null. */
     SettledState of(int fault, IntFunction<Integer> pools) {
-        Selection found = select(fault);
+        Selection found = select(fault, SelectionUse.FAULT);
         if (found == null) {
             return null;
         }
@@ -157,9 +170,9 @@ public final class SettledStates {
         all.add(state(PeriodKind.BEFORE, null, new Selection(SettledStatus.SETTLED, before()), workload));
         for (int fault : injections.stream().map(Injection::fault).distinct().toList()) {
             for (PeriodKind kind : List.of(PeriodKind.WITH_FAULT, PeriodKind.AFTER_REPAIR)) {
-                Selection joint = select(kind, fault, true);
+                Selection joint = select(kind, fault, SelectionUse.TABLE);
                 if (joint != null && !joint.slices.isEmpty()) {
-                    Selection own = joint.status.isSteady() ? joint : alone.select(kind, fault, true);
+                    Selection own = joint.status.isSteady() ? joint : alone.select(kind, fault, SelectionUse.TABLE);
                     all.add(state(kind, recorder.plan.faults().get(fault).id(), own, workload));
                 }
             }
@@ -264,28 +277,26 @@ public final class SettledStates {
     }
 
     /** Examines the first occurrence of a fault, and if that ends too early, the time after its repair. Null without an injection. */
-    private Selection select(int fault) {
-        Selection during = select(PeriodKind.WITH_FAULT, fault, false);
-        Selection after = select(PeriodKind.AFTER_REPAIR, fault, false);
-        if (after == null || during.status == SettledStatus.SETTLED) {
+    private Selection select(int fault, SelectionUse use) {
+        Selection during = select(PeriodKind.WITH_FAULT, fault, use);
+        Selection after = select(PeriodKind.AFTER_REPAIR, fault, use);
+        if (after == null
+                || during.status == SettledStatus.SETTLED
+                || (use == SelectionUse.OBJECTIVE && during.status == SettledStatus.QUEUE_GROWS)) {
             return during;
         }
         return after.status == SettledStatus.SETTLED ? new Selection(SettledStatus.REPAIRED, after.slices) : after;
     }
 
-    /**
-     * Examines the first occurrence of a fault, or the time after its last repair. Null if the run has no such period.
-     * A period {@code forTable} also ends at the repair of another fault.
-     */
-    private Selection select(PeriodKind kind, int fault, boolean forTable) {
+    /** Examines the first occurrence of a fault, or the time after its last repair. Null if the run has no such period. */
+    private Selection select(PeriodKind kind, int fault, SelectionUse use) {
         return selections
                 .computeIfAbsent(
-                        new SelectionKey(kind, fault, forTable),
-                        key -> Optional.ofNullable(examine(kind, fault, forTable)))
+                        new SelectionKey(kind, fault, use), _ -> Optional.ofNullable(examine(kind, fault, use)))
                 .orElse(null);
     }
 
-    private Selection examine(PeriodKind kind, int fault, boolean forTable) {
+    private Selection examine(PeriodKind kind, int fault, SelectionUse use) {
         List<Injection> own = recorder.windows.injectionsOf(fault);
         if (own.isEmpty()) {
             return null;
@@ -299,12 +310,13 @@ public final class SettledStates {
         long to = Math.min(
                 during ? first.healed() : Long.MAX_VALUE, recorder.windows.next(Math.max(from, first.at() + 1)));
         for (Injection each : injections.touching(from, to)) {
-            if (forTable && each.healed() > from) {
+            if (use == SelectionUse.TABLE && each.healed() > from) {
                 to = Math.min(to, each.healed());
             }
         }
         Selection found = select(from, to, outages);
-        if (forTable && found.status == SettledStatus.TOO_SHORT) {
+        if ((use != SelectionUse.FAULT && found.status == SettledStatus.TOO_SHORT)
+                || (use == SelectionUse.OBJECTIVE && found.status == SettledStatus.NOT_RECOVERED)) {
             // A degradation such as contention can be steady, and its last failed request is no recovery.
             Selection degraded = select(from, to, timed(List.of()));
             if (degraded.status == SettledStatus.SETTLED

@@ -36,7 +36,7 @@ public record LimitMeter(Measures measures) {
         if (limit.name() == MetricName.SAFETY) {
             return safety(limit);
         }
-        Optional<String> unobserved = measures.whyUnobserved(limit.metric());
+        Optional<String> unobserved = measures.whyUnobserved(limit.metric(), limit.ofState());
         if (unobserved.isPresent()) {
             return LimitEvidence.of(limit, null, null).worded(unobserved.get(), null);
         }

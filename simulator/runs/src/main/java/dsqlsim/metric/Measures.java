@@ -55,11 +55,11 @@ public final class Measures {
     }
 
     /** Returns the reason why the run did not observe a metric; empty if it did. A count of zero then proves nothing. */
-    Optional<String> whyUnobserved(MetricKey key) {
+    Optional<String> whyUnobserved(MetricKey key, boolean ofObjective) {
         Metric metric = MetricCatalog.of(key);
         RunPart part = part(key);
         int settled = recorder.phases.faultSettled(part.phase);
-        String unsettled = settled < 0 ? "" : new SettledStates(recorder).whyUnsettled(settled);
+        String unsettled = settled < 0 ? "" : new SettledStates(recorder).whyUnsettled(settled, ofObjective);
         if (!unsettled.isEmpty()) {
             return Optional.of("no settled state: " + unsettled);
         }
@@ -111,7 +111,7 @@ public final class Measures {
                 && (arguments.isEmpty() ? !metric.needsArgument() : subjects.contains(arguments.get(0)));
         return known
                         && (hasPhase || key.period().isWhole())
-                        && whyUnobserved(key).isEmpty()
+                        && whyUnobserved(key, false).isEmpty()
                 ? value(key)
                 : null;
     }

@@ -7,7 +7,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The RTO and RPO of a single failure. A limit of -1 is taken from the objective of its disruption type.
+ * The limits of a single failure. An omitted limit, such as a time of -1, is taken from the objective of its disruption type.
  *
  * @param failure the id of a fault, or the name of a standard row of {@code assess}
  * @param recover null if the repair does not affect the RTO
@@ -16,7 +16,8 @@ public record FailureObjective(
         String failure,
         long rtoNanos,
         long rpoNanos,
-        @Nullable Recover recover) {
+        @Nullable Recover recover,
+        StateBounds settled) {
     /** The relation of a recovery to the repair of its fault. */
     public enum Recover {
         /** The RTO counts from the repair. */
@@ -36,7 +37,11 @@ public record FailureObjective(
     }
 
     boolean hasLimits() {
-        return rtoNanos >= 0 || rpoNanos >= 0;
+        return rtoNanos >= 0 || rpoNanos >= 0 || settled.isStated();
+    }
+
+    FailureObjective withoutState() {
+        return new FailureObjective(failure, rtoNanos, rpoNanos, recover, StateBounds.NONE);
     }
 
     /** Returns true if it names a fault. The row {@code maintenance} stands for every upgrade. */
@@ -47,10 +52,11 @@ public record FailureObjective(
 
     Objective over(Objective type) {
         return new Objective(
-                type.disruption(),
-                rtoNanos < 0 ? type.rtoNanos() : rtoNanos,
-                rpoNanos < 0 ? type.rpoNanos() : rpoNanos,
-                type.withinNanos(),
-                type.servedShare());
+                        type.disruption(),
+                        rtoNanos < 0 ? type.rtoNanos() : rtoNanos,
+                        rpoNanos < 0 ? type.rpoNanos() : rpoNanos,
+                        type.withinNanos(),
+                        type.servedShare())
+                .withStates(settled.or(type.settled()), type.normal());
     }
 }

@@ -68,11 +68,12 @@ public final class OrderTypes {
             return stated;
         }
         return Optional.of(new Objective(
-                type,
-                borrowsRto ? region.rtoNanos() : own.rtoNanos(),
-                borrowsRpo ? region.rpoNanos() : own.rpoNanos(),
-                borrowsRto && own.withinNanos() < 0 ? region.withinNanos() : own.withinNanos(),
-                borrowsRto && own.servedShare() < 0 ? region.servedShare() : own.servedShare()));
+                        type,
+                        borrowsRto ? region.rtoNanos() : own.rtoNanos(),
+                        borrowsRpo ? region.rpoNanos() : own.rpoNanos(),
+                        borrowsRto && own.withinNanos() < 0 ? region.withinNanos() : own.withinNanos(),
+                        borrowsRto && own.servedShare() < 0 ? region.servedShare() : own.servedShare())
+                .withStates(own.settled(), own.normal()));
     }
 
     /** Returns the type that a fault has without the key {@code disruption}. */

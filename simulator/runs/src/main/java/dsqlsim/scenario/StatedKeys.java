@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 final class StatedKeys {
     /** The top-level keys that no run depends on, or that have their own place in a report or in this class. */
     private static final Pattern OF_FILE = Pattern.compile("x-.*|dsqlsim|name|question|caveats|imported|sweep|risk"
-            + "|seed|duration|repeat|expect|objectives(\\..*)?\\.r[tp]o|topology\\.(architecture|witness|shards)"
+            + "|seed|duration|repeat|expect|objectives(\\..*)?\\.(r[tp]o|aborts|latency)|topology\\.(architecture|witness|shards)"
             + "|settings|workload|tables|faults|operations|clocks|monitoring");
 
     private static final Pattern OF_WORKLOAD = Pattern.compile("name|region|zone|arrivals|clients\\.count|schedule"

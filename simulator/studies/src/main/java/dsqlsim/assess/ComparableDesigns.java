@@ -17,6 +17,7 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.LinkDelay;
 import dsqlsim.scenario.Scenario.LinkDelay.DelayKind;
 import dsqlsim.scenario.Scenario.Objective;
+import dsqlsim.scenario.StateBounds;
 import dsqlsim.text.Durations;
 import dsqlsim.words.FailureNames;
 import dsqlsim.workload.ArrivalsSpec;
@@ -217,8 +218,11 @@ public final class ComparableDesigns {
             return "absent";
         }
         double served = objective.servedShare() < 0 ? settings.number("measure.served-share") : objective.servedShare();
+        StateBounds state = objective.settled();
         return "{rto: " + time(objective.rtoNanos()) + ", rpo: " + time(objective.rpoNanos()) + ", within: "
-                + time(LatencyMargin.nanos(objective, settings)) + ", served: " + number(100 * served) + "%}";
+                + time(LatencyMargin.nanos(objective, settings)) + ", served: " + number(100 * served) + "%"
+                + (state.aborts() == null ? "" : ", aborts: " + state.abortsText())
+                + (state.latency() == null ? "" : ", latency: " + state.latencyText()) + "}";
     }
 
     private static String value(Assumption setting, Settings settings) {

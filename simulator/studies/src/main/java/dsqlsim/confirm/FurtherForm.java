@@ -44,8 +44,8 @@ record FurtherForm(boolean copy, boolean approximate, long mostEvents, LongFunct
      */
     static List<FurtherForm> all(
             Scenario scenario, long firstSeed, List<StatedLimit> tested, RunLimits stated, long budget) {
-        // Every form can judge the objectives, so only the expectations restrict the choice.
-        List<Limit> expected = scenario.expectations().stream()
+        // Every form can judge an RTO and an RPO, so only the other limits restrict the choice.
+        List<Limit> expected = scenario.measuredLimits().stream()
                 .filter(each -> tested.contains(each.id()))
                 .toList();
         boolean checks = expected.stream()

@@ -73,7 +73,7 @@ public final class FailureRun {
     /** Prepares a run. The options apply to its first try. Longer tries have safety checks only where a violation is possible. */
     public FailureRun(Scenario real, long seed, Options options, RunRequest request) {
         ScaleModel model = options.checks() ? request.model().withRealHeartbeats() : request.model();
-        Scenario form = model.apply(real, request.fidelity());
+        Scenario form = model.apply(real.withoutStateLimits(), request.fidelity());
         LoadScale scale = form.settings().scale();
         double factor = model.factor(request.fidelity());
         boolean screens = request.proof() == RunProof.SUSPECT_TYPES;
@@ -83,7 +83,9 @@ public final class FailureRun {
         this.seed = seed;
         this.options = options;
         this.request = request;
-        this.forWatching = apart && !screens ? Optional.of(request.model().forWatching(real)) : Optional.empty();
+        this.forWatching = apart && !screens
+                ? Optional.of(request.model().forWatching(real.withoutStateLimits()))
+                : Optional.empty();
         this.judged = screens ? LoadScale.REAL : scale;
         this.thinning = scale.isReal() ? model.light().scale() : judged;
         this.tries = new RunExtension(scenario, seed, options, request.proof(), this::evidence);

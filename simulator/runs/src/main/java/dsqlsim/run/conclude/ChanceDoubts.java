@@ -38,7 +38,7 @@ record ChanceDoubts(FinishedRun run, ResultBuilder builder, Measures measures) {
 
     List<Doubt> all(List<FaultResult> faults, List<WorkloadResult> workloads) {
         List<Doubt> doubts = new ArrayList<>();
-        run.scenario().expectations().forEach(each -> abortRate(each).ifPresent(doubts::add));
+        run.measuredLimits().forEach(each -> abortRate(each).ifPresent(doubts::add));
         if (faults.isEmpty()) {
             failedRequests(workloads).ifPresent(doubts::add);
         } else if (!run.isDriven()) {

@@ -39,7 +39,7 @@ final class LatencyMargins {
         boolean calibrated = isCalibrated(run.stated().settings().remembering());
         double bytesSeconds = secondsOfLargeRows(run.stated());
         List<Doubt> doubts = new ArrayList<>();
-        for (Limit each : run.scenario().expectations()) {
+        for (Limit each : run.measuredLimits()) {
             Double value = each.kind() == MetricKind.LATENCY ? measures.value(each.metric()) : null;
             if (value == null || !each.holds(value)) {
                 continue;

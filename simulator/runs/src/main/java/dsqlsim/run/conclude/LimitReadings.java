@@ -64,10 +64,11 @@ record LimitReadings(FinishedRun run, Measures measures, List<FaultResult> fault
         return limit.verdictIn(List.of(), faults, workloads);
     }
 
-    /** Returns the bad samples of a share or a percentile if no fault or operation acts in its period; otherwise null. */
+    /** Returns the bad samples of a share or a percentile of a steady state; otherwise null. */
     private @Nullable BadSamples steady(LimitEvidence evidence) {
         Scenario scenario = run.scenario();
         boolean undisturbed = evidence.limit().period().is(PeriodType.BEFORE)
+                || evidence.limit().ofState()
                 || (faults.isEmpty()
                         && scenario.faults().isEmpty()
                         && scenario.around().operations().isEmpty());

@@ -110,7 +110,7 @@ public final class ResultOfRun {
         DoubtedLimits doubted = new DoubtedLimits(doubts, measures);
         List<FaultResult> faults = VerdictRules.faults(
                 facts.stream().map(each -> doubted.addTo(each, role)).toList(), role);
-        List<LimitEvidence> figures = scenario.expectations().stream()
+        List<LimitEvidence> figures = of.measuredLimits().stream()
                 .map(new LimitMeter(measures)::measure)
                 .map(each -> each.isUnobserved() && coversOnlyAbsentFaults(each.limit(), faults, role)
                         ? harmless(each.limit())
@@ -354,7 +354,7 @@ public final class ResultOfRun {
         List<String> warnings = new ArrayList<>();
         if (!general.isEmpty()
                 && faults.stream().allMatch(each -> each.objective() == null)
-                && scenario.limits().stream().allMatch(Limit::isExpectation)) {
+                && scenario.limits().stream().allMatch(each -> each.isExpectation() && !each.ofState())) {
             warnings.add("The general objective was not checked: the run has no fault of a type that it covers ("
                     + String.join(", ", general) + ").");
         }

@@ -63,6 +63,11 @@ final class RunCaveatRules {
             if (limit.period().covers(fault.id()) && !(response && limit.kind() == MetricKind.DOWNTIME)) {
                 caveats.addAll(new FaultCaveats(fault, role, failureIntended || response).on(limit));
             }
+            if (limit.ofState()
+                    && fault.id().equals(limit.period().fault())
+                    && !fault.findings().questions().pending().isEmpty()) {
+                caveats.add(Caveat.noPass("a pending change can end that state; raise 'duration'"));
+            }
         }
         if (role == RunRole.ALONE) {
             boolean confirmed = limit.limitsHarm() && !new CertainLimits(run, faults).contains(limit);

@@ -31,7 +31,7 @@ public final class ScenarioTimers {
 
     /** Returns the end of the start-up, in which the pools fill and nothing is judged. An expectation can judge any period. */
     public static long startUpNanos(Scenario scenario) {
-        return scenario.expectations().equals(scenario.duplicateBans()) ? untilFirstChangeNanos(scenario) : 0;
+        return scenario.measuredLimits().equals(scenario.duplicateBans()) ? untilFirstChangeNanos(scenario) : 0;
     }
 
     /** Returns the time before which every new connection fills a pool for the first time. */

@@ -158,7 +158,7 @@ public record CopyLimits(Scenario copy, RunResult result, QuotaUse quotas, List<
     public Optional<Scenario> looser() {
         boolean limited = Math.max(quotas.number(), quotas.burst()) >= 1
                 || hasAlmostFullPool()
-                || copy.expectations().stream()
+                || copy.measuredLimits().stream()
                         .anyMatch(each -> !each.limitsDowntime() && result.verdictOn(each.id()) == Verdict.MISSED)
                 || result.faults().stream()
                         .map(each -> LongestOutage.of(result, each))

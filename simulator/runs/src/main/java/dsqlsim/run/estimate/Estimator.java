@@ -142,7 +142,7 @@ public final class Estimator {
                     + Math.min(
                             2,
                             scenario.faults().size()
-                                    + (int) scenario.expectations().stream()
+                                    + (int) scenario.measuredLimits().stream()
                                             .filter(each -> !each.limitsDowntime())
                                             .count());
         }

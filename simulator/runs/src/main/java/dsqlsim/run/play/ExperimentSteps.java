@@ -315,7 +315,7 @@ final class ExperimentSteps {
                 new RunWithoutSlowness(run, given)::playedUntil);
         recorder.watchBlockers(new BlockerLog(run.blockers));
         if (run.options.settledPhases()
-                || scenario.expectations().stream()
+                || scenario.measuredLimits().stream()
                         .anyMatch(each -> each.period().is(PeriodType.SETTLED))) {
             recorder.measureSettledPhases();
         }

@@ -3,6 +3,7 @@ package dsqlsim.run.play;
 import dsqlsim.architecture.Architecture;
 import dsqlsim.measure.Recorder;
 import dsqlsim.measure.plan.MeasurePlan;
+import dsqlsim.report.Limit;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.run.drive.FaultTimeline;
@@ -47,6 +48,11 @@ public record FinishedRun(
     /** Returns true if a driver advanced the run, so that the deadlines of its database are not known. */
     public boolean isDriven() {
         return purpose instanceof RunPurpose.Driven;
+    }
+
+    /** Returns the limits that the run lists as expectations. A driver chooses its own faults and times, so it has no settled states. */
+    public List<Limit> measuredLimits() {
+        return isDriven() ? scenario.expectations() : scenario.measuredLimits();
     }
 
     /** Returns the fingerprint of the offered transactions. */

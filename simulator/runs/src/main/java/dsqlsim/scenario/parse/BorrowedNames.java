@@ -89,17 +89,12 @@ final class BorrowedNames {
     static void inObjective(Cursor fields) {
         String advice = "state it under 'expect' at the top level, as in ";
         List<String> metrics = MetricCatalog.names().stream()
-                .filter(each -> !each.equals("rto") && !each.equals("rpo"))
+                .filter(each -> !List.of("rto", "rpo", "abort-rate").contains(each))
                 .toList();
-        fields.adviseOn(metrics, advice + "'expect: [abort-rate < 5%]'");
+        fields.adviseOn(metrics, advice + "'expect: [throughput > 100/s]'");
         advise(fields, advice + "'expect: [availability >= 99.9%]'", "availability", "uptime", "error-rate");
-        advise(
-                fields,
-                advice + "'expect: [latency.commit.p99 < 100ms]'",
-                "latency",
-                "p99",
-                "p99-latency",
-                "latency-p99");
+        advise(fields, "write 'latency: 150ms' for the p99 of transactions", "p99", "p99-latency", "latency-p99");
+        advise(fields, "write 'aborts: 5%'", "abort-rate");
     }
 
     static void inAlarm(Cursor fields) {

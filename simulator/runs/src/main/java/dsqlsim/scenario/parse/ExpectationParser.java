@@ -132,7 +132,8 @@ final class ExpectationParser {
                 number,
                 metric.unit().symbol(),
                 verdict ? value : null,
-                yaml.line());
+                yaml.line(),
+                false);
     }
 
     private List<String> arguments(Cursor yaml, Metric metric, String given) {

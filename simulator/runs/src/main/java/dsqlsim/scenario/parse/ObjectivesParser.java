@@ -5,6 +5,7 @@ import dsqlsim.fault.Fault;
 import dsqlsim.scenario.FailureObjective;
 import dsqlsim.scenario.FailureObjective.Recover;
 import dsqlsim.scenario.Scenario.Objective;
+import dsqlsim.scenario.StateBounds;
 import dsqlsim.text.UserText;
 import dsqlsim.yaml.Cursor;
 import dsqlsim.yaml.Shape;
@@ -50,7 +51,9 @@ final class ObjectivesParser {
                             general.rpoNanos(),
                             general.withinNanos(),
                             general.servedShare(),
-                            /* general= */ true));
+                            /* general= */ true,
+                            general.settled(),
+                            general.settled()));
                 }
             }
             ofFailures = fields.optional("failures", "Objectives for single failures, by fault id or row of `assess`.")
@@ -68,9 +71,10 @@ final class ObjectivesParser {
         }
         return value.record(fields -> {
             BorrowedNames.inObjective(fields);
-            FailureObjective objective = new FailureObjective(name, rto(fields), rpo(fields), recover(name, fields));
-            if (objective.rtoNanos() < 0 && objective.rpoNanos() < 0 && objective.recover() == null) {
-                fields.reject("expected 'rto' or 'rpo'");
+            FailureObjective objective =
+                    new FailureObjective(name, rto(fields), rpo(fields), recover(name, fields), state(fields));
+            if (objective.equals(new FailureObjective(name, -1, -1, null, StateBounds.NONE))) {
+                fields.reject("expected 'rto' or 'rpo', or else 'aborts' or 'latency'");
             }
             return objective;
         });
@@ -100,6 +104,14 @@ final class ObjectivesParser {
         return limit(fields, "rpo", "Recovery point objective: the longest acceptable window of lost commits.");
     }
 
+    private static StateBounds state(Cursor fields) {
+        double aborts = fields.optional("aborts", "Highest abort rate of each workload in the settled state.")
+                .or(-1.0, Shape.SHARE);
+        long latency = fields.optional("latency", "Highest p99 of each workload's transactions in the settled state.")
+                .or(-1L, Shape.TIME_SPAN);
+        return new StateBounds(aborts < 0 ? null : (Double) aborts, latency < 0 ? null : (Double) (latency / 1e9));
+    }
+
     private static long limit(Cursor fields, String key, String meaning) {
         Cursor limit = fields.optional(key, meaning);
         for (Disruption each : Disruption.values()) {
@@ -122,11 +134,12 @@ final class ObjectivesParser {
                 "served",
                 "Share of requests that must be served. A lower share is an outage. Default: measure.served-share."));
         return new Objective(
-                disruption,
-                rto < 0 ? defaults.rtoNanos() : rto,
-                rpo < 0 ? defaults.rpoNanos() : rpo,
-                within < 0 ? defaults.withinNanos() : within,
-                served < 0 ? defaults.servedShare() : served);
+                        disruption,
+                        rto < 0 ? defaults.rtoNanos() : rto,
+                        rpo < 0 ? defaults.rpoNanos() : rpo,
+                        within < 0 ? defaults.withinNanos() : within,
+                        served < 0 ? defaults.servedShare() : served)
+                .withStates(state(fields).or(defaults.settled()), defaults.settled());
     }
 
     private static double served(Cursor yaml) {
