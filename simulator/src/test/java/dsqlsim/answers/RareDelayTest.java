@@ -44,12 +44,14 @@ class RareDelayTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            true  | RARE, keys: {space: 100}                                    |
-            false | RARE, keys: {space: 10000000}, connections: {pool: 200}     |
+            true | RARE, keys: {space: 100} |
+            true | RARE, keys: {space: 10000000}, connections: {pool: 20} |
+            false | RARE, keys: {space: 10000000}, connections: {pool: 200} |
+            false | RARE, keys: {space: 10000000} |
             false | transactions: {writes: 1, work: 2s}, keys: {space: 10000000} |
-            false | transactions: {writes: 1}                                   | settings: {aurora.promotion-time: 'mix(99% 5s, 1% 5m)'}
-            true  | transactions: {writes: 1}                                   | settings: {network.zone: 'mix(99.99999% 1ms, 0.00001% 40s)'}
-            true  | transactions: {steps: [{work: 'mix(99.99% 1ms, 0.01% 40s)'}]}, connections: {pool: 4} |
+            false | transactions: {writes: 1} | settings: {aurora.promotion-time: 'mix(99% 5s, 1% 5m)'}
+            true | transactions: {writes: 1} | settings: {network.zone: 'mix(99.99999% 1ms, 0.00001% 40s)'}
+            true | transactions: {steps: [{work: 'mix(99.99% 1ms, 0.01% 40s)'}]}, connections: {pool: 4} |
             """)
     void onlyADelayThatCanBlockOthersRulesOutCopies(boolean blocks, String load, String rest) throws Exception {
         String text = SYSTEM.formatted(1000, load.replace("RARE", RARE_WORK), rest == null ? "" : rest);

@@ -15,8 +15,8 @@ public final class LoadEstimate {
     /** Further attempts usually come too late to count as served. */
     public static final int TIMELY_ATTEMPTS = 3;
 
-    /** The assumed latency of a closed-loop client, which is used only to size the run. */
-    private static final double CLOSED_LOOP_SECONDS = 0.02;
+    /** The assumed time of a transaction in the database, which is used only to size the run. */
+    static final double ASSUMED_LATENCY_SECONDS = 0.02;
 
     static final double ROUND_TRIP_SECONDS = 0.001;
 
@@ -38,7 +38,7 @@ public final class LoadEstimate {
     public static double rate(WorkloadSpec workload) {
         return switch (workload.arrivals()) {
             case ArrivalsSpec.OpenLoop open -> open.ratePerSecond();
-            case ArrivalsSpec.Closed closed -> closed.count() / (closed.think().mean() / 1e9 + CLOSED_LOOP_SECONDS);
+            case ArrivalsSpec.Closed closed -> closed.count() / (closed.think().mean() / 1e9 + ASSUMED_LATENCY_SECONDS);
             case ArrivalsSpec.Schedule _ -> 0;
         };
     }

@@ -5,10 +5,13 @@ import dsqlsim.fault.Impair;
 import dsqlsim.random.Distribution;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.ArrivalsSpec;
+import dsqlsim.workload.Script.StepSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +33,9 @@ public final class RareDelay {
 
     /** Requests can queue after the loss of one connection if at most this many are spare. */
     private static final double FEW_CONNECTIONS = 5;
+
+    /** Long requests can overlap by chance, so the use of a pool peaks this many standard deviations above its mean. */
+    private static final double PEAK_DEVIATIONS = 4;
 
     private final Scenario scenario;
     private final double marginNanos;
@@ -98,14 +104,20 @@ public final class RareDelay {
         return nanos > Math.max(marginNanos, UNUSUAL_FACTOR * usualNanos);
     }
 
-    /** The {@code work} of a type with steps is an upper bound, so its usual work is that of the steps that always run. */
     private static double usualWorkNanos(TransactionSpec type) {
-        Stream<Distribution> work = type.script() == null
+        return work(type, each -> each.when() == null)
+                .mapToDouble(each -> (double) each.median())
+                .sum();
+    }
+
+    /** Returns the work of some steps, because the {@code work} of a type with steps is only an upper bound. */
+    private static Stream<Distribution> work(TransactionSpec type, Predicate<StepSpec> steps) {
+        return type.script() == null
                 ? Stream.of(type.work())
                 : type.script().steps().stream()
-                        .filter(each -> each.work() != null && each.when() == null)
-                        .map(each -> each.work());
-        return work.mapToDouble(each -> (double) each.median()).sum();
+                        .filter(steps)
+                        .map(StepSpec::work)
+                        .filter(Objects::nonNull);
     }
 
     private static double burstSize(TransactionSpec type) {
@@ -116,12 +128,13 @@ public final class RareDelay {
 
     /** Each client of a closed loop waits for its own request, so their number limits the connections too. */
     private static double spareConnections(WorkloadSpec workload) {
-        int pool = workload.connections().pool();
-        double busy = workload.transactions().stream()
-                .mapToDouble(each -> LoadEstimate.rate(workload, each) * LoadEstimate.leastSeconds(each))
-                .sum();
-        return workload.arrivals() instanceof ArrivalsSpec.Closed closed
-                ? Math.min(closed.count(), pool - busy)
-                : pool - busy;
+        double busy = 0;
+        for (TransactionSpec type : workload.transactions()) {
+            double workNanos =
+                    work(type, _ -> true).mapToDouble(Distribution::mean).sum();
+            busy += LoadEstimate.rate(workload, type) * (LoadEstimate.ASSUMED_LATENCY_SECONDS + workNanos / 1e9);
+        }
+        double spare = workload.connections().pool() - busy - PEAK_DEVIATIONS * Math.sqrt(busy);
+        return workload.arrivals() instanceof ArrivalsSpec.Closed closed ? Math.min(closed.count(), spare) : spare;
     }
 }
