@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.math3.util.FastMath;
 
-/** The vertical axis of a picture: from 0 to a round number, or over whole decades. */
+/** The vertical axis of a picture: between round numbers, or over whole decades. */
 public final class Scale {
     private final double low;
     private final double high;
@@ -24,6 +24,11 @@ public final class Scale {
             }
         }
         return new Scale(0, 10 * decade, false);
+    }
+
+    /** Returns an axis for shares that lie close to 100 %. */
+    public static Scale upToOne(double lowest) {
+        return new Scale(1 - linear(lowest < 1 ? 1 - lowest : 1).high, 1, false);
     }
 
     /** At least two decades. */
@@ -46,7 +51,7 @@ public final class Scale {
 
     public List<Double> ticks() {
         if (!logarithmic) {
-            return List.of(0.0, high / 2, high);
+            return List.of(low, (low + high) / 2, high);
         }
         List<Double> ticks = new ArrayList<>();
         for (double tick = low; tick <= high * 1.001; tick *= 10) {

@@ -25,6 +25,7 @@ import dsqlsim.report.Comparison.ComparedDesign;
 import dsqlsim.report.Comparison.ComparisonRow;
 import dsqlsim.report.Comparison.PromiseResult;
 import dsqlsim.report.Comparison.PromiseVerdict;
+import dsqlsim.report.DecidingFigures;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.MetricDifference;
 import dsqlsim.report.PassStatus;
@@ -248,7 +249,7 @@ public final class ComparisonReport {
     /** Only the runs with the faults as written have expectations. */
     private List<ExpectationResult> expectations(WorstCase design) {
         return comparison.runsOf(design).stream()
-                .flatMap(each -> each.expectations().stream())
+                .flatMap(each -> DecidingFigures.in(each).stream())
                 .toList();
     }
 

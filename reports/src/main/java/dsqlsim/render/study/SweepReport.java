@@ -19,6 +19,8 @@ import dsqlsim.report.ConfirmationText;
 import dsqlsim.report.DuplicateCommits;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.Extent;
+import dsqlsim.report.JudgedLimit;
+import dsqlsim.report.LimitResult;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.Replications.Interval;
 import dsqlsim.report.Replications.Scalar;
@@ -28,12 +30,15 @@ import dsqlsim.report.RunAccount.SteadyState;
 import dsqlsim.report.RunStatus;
 import dsqlsim.report.SampledRuns;
 import dsqlsim.report.StateRank;
+import dsqlsim.report.StatedLimit;
+import dsqlsim.report.StatedLimit.LimitForm;
 import dsqlsim.report.StudySummary;
 import dsqlsim.report.SummaryLine;
 import dsqlsim.report.SweepResult;
 import dsqlsim.report.SweepResult.PairedDifference;
 import dsqlsim.report.SweepResult.PathEffect;
 import dsqlsim.report.SweepResult.Point;
+import dsqlsim.report.Verdict;
 import dsqlsim.significance.Significance;
 import dsqlsim.text.Csv;
 import dsqlsim.text.Figures;
@@ -52,6 +57,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -169,6 +175,7 @@ public final class SweepReport {
                 List.of(
                         report.effects(),
                         report.table(),
+                        report.limitPictures(),
                         report.seeds(),
                         report.metrics(),
                         report.differences(),
@@ -367,9 +374,9 @@ public final class SweepReport {
                 .filter(each -> each.seconds() > 0)
                 .map(each -> " Most data at risk: " + each.text() + ".")
                 .orElse("");
+        // Up to 0.14.0, a point has only the figures of its stated runs.
         boolean reversed = sweep.points().stream()
-                .anyMatch(each ->
-                        each.confirmation() != null && each.confirmation().worst() != null);
+                .anyMatch(each -> hasWorstSeed(each) && each.summary().limits().isEmpty());
         return (alike
                         ? "RTO at every point: " + shortest + "."
                         : "Shortest RTO: " + shortest + " (at " + label(best) + "). Longest: " + longest + " (at "
@@ -492,23 +499,55 @@ public final class SweepReport {
     }
 
     /** There is no line from one drawn point to the next, and nobody tells a hundred lines apart. */
+    private boolean hasPictures() {
+        return sweep.design() == null && sweep.points().size() <= POINTS_SHOWN;
+    }
+
+    /** Returns each limit of any point once. */
+    private List<LimitResult> limits(Predicate<JudgedLimit> wanted) {
+        Map<StatedLimit, LimitResult> all = new LinkedHashMap<>();
+        first(sweep.points()).stream()
+                .flatMap(point -> point.summary().limits().stream())
+                .filter(wanted)
+                .forEach(each -> all.putIfAbsent(each.id(), each.limit()));
+        return List.copyOf(all.values());
+    }
+
+    /** An objective whose figure is zero at every point needs no chart. */
+    private Section limitPictures() {
+        List<Picture> charts = limits(
+                        each -> hasPictures() && !Extent.of(0, true).equals(each.extent()))
+                .stream()
+                .flatMap(each -> pictures.ofLimit(each).stream())
+                .toList();
+        return new Section("verdicts", "The figure that decided each verdict", charts);
+    }
+
     private Section pictures() {
-        if (sweep.design() != null || sweep.points().size() > POINTS_SHOWN) {
+        if (!hasPictures()) {
             return new Section("metrics", "", List.of());
         }
         List<ReportBlock> blocks = new ArrayList<>();
+        List<String> limited = limits(each -> !Extent.of(0, true).equals(each.extent())).stream()
+                .filter(each -> each.limit().kind() != LimitForm.EXPECTATION
+                        || (each.scope().isEmpty() && each.period().equals("whole")))
+                .map(LimitResult::metric)
+                .toList();
+        boolean costsVary = sweep.points().stream()
+                .anyMatch(each -> each.summary().details().leastCost() != null);
         for (String metric : metrics) {
-            boolean known = sweep.points().stream().anyMatch(each -> SweepPicture.drawn(each, metric) != null);
-            if (known && (!isFlat(metric) || (metric.equals("rto") && pictures.objective(metric) != null))) {
-                blocks.add(new Picture(
-                        metric.equals("availability")
-                                ? "availability (success after retries)"
-                                : metric + (isCutShort(metric) ? " (\u2265 marks a lower bound)" : ""),
-                        pictures.legend(),
-                        () -> pictures.draw(metric, unit(metric))));
+            String note = switch (metric) {
+                case "availability" -> " (success after retries)";
+                case "cost" -> costsVary ? " (each bar reaches from the cheapest size to the simulated one)" : "";
+                default -> isCutShort(metric) ? " (\u2265 marks a lower bound)" : "";
+            };
+            if (!isFlat(metric) && (asked.contains(metric) || !limited.contains(metric))) {
+                pictures.ofMeans(metric + note, metric, unit(metric)).ifPresent(blocks::add);
             }
         }
-        List<String> flat = metrics.stream().filter(this::isFlat).toList();
+        List<String> flat = metrics.stream()
+                .filter(each -> isFlat(each) && !limited.contains(each))
+                .toList();
         if (!flat.isEmpty()) {
             blocks.add(new ReportText("Unchanged: " + String.join(", ", flat) + ".").only(Importance.FULL));
         }
@@ -555,6 +594,10 @@ public final class SweepReport {
                     .anyMatch(each -> !expectations(each).isEmpty());
             blocks.addAll(rows.basis(expects ? "the worst of all runs" : null));
         }
+        if (sweep.points().stream()
+                .anyMatch(each -> hasWorstSeed(each) && !each.summary().limits().isEmpty())) {
+            blocks.add(new ReportText(Tone.SOFT, "A row that further seeds decided shows the worst of them."));
+        }
         grouped(point -> Stream.ofNullable(point.summary().reason())
                         .map(each -> status(point) + ", because " + each + otherRun(point)))
                 .forEach(each -> blocks.add(new ReportText(each + ".")));
@@ -574,11 +617,15 @@ public final class SweepReport {
         return new Section("figures", "Results", blocks);
     }
 
+    private static boolean hasWorstSeed(Point point) {
+        return point.confirmation() != null && point.confirmation().worst() != null;
+    }
+
     /** Names the run behind a verdict, if the run with the longest outage has a better one. */
     private static String otherRun(Point point) {
         StudySummary all = point.summary();
-        boolean further = point.confirmation() != null && point.confirmation().worst() != null;
-        return !further && (all.worst() == null || all.worst().effect().status() == all.status())
+        return !hasWorstSeed(point)
+                        && (all.worst() == null || all.worst().effect().status() == all.status())
                 ? ""
                 : " (with --seed " + all.seed() + ")";
     }
@@ -593,7 +640,10 @@ public final class SweepReport {
         ReportTable table = new TableOf<>(all)
                 .name(titles(), each -> label(each.point))
                 .name("Limit", each -> ConfirmationText.name(each.limit.limit()))
-                .figure("Seeds that miss", each -> each.limit.missed() + " of " + each.limit.runs())
+                .figure(
+                        "Seeds that miss",
+                        each -> each.limit.missed() + " of " + each.limit.runs()
+                                + (each.limit.unknown() == 0 ? "" : ", " + each.limit.unknown() + " unknown"))
                 .prose("Range", each -> ConfirmationText.range(each.limit))
                 .table("Further seeds")
                 .asRecords()
@@ -610,12 +660,19 @@ public final class SweepReport {
                             ? Tone.UNSURE
                             : point.summary().badge().tone());
             if (sweep.repeat() > 1) {
-                table.figure("Runs met", point -> point.met() + " of " + point.runs());
+                table.figure("Runs met", SweepReport::runsMet);
             }
         }
         if (hasFaults) {
             table.figure("RTO", point -> PeriodTable.text(point.summary().downtime()))
                     .figure("Data loss", SweepReport::loss);
+            limits(this::isHidden)
+                    .forEach(limit -> table.figure(
+                            limit.limit().kind() + " of " + limit.limit().subject(),
+                            point -> point.summary()
+                                    .limit(limit.limit())
+                                    .map(each -> PeriodTable.text(each.extent()))
+                                    .orElse(Figures.NONE)));
         }
         Function<Point, String> cost = point -> point.summary().costRange().text();
         boolean priced = sweep.points().stream().anyMatch(each -> each.summary().cost() != null);
@@ -624,6 +681,27 @@ public final class SweepReport {
                         || sweep.points().stream().map(cost).distinct().count() > 1)) {
             table.figure("Monthly cost", cost);
         }
+    }
+
+    /** Returns true for the miss of an objective whose figure is not that of its column, because another fault has a worse one. */
+    private boolean isHidden(JudgedLimit limit) {
+        return limit.extent() != null
+                && limit.limit().verdict() == Verdict.MISSED
+                && sweep.points().stream()
+                        .map(Point::summary)
+                        .filter(each -> each.limits().contains(limit))
+                        .anyMatch(each -> !limit.extent()
+                                .equals(limit.id().kind() == LimitForm.RTO ? each.downtime() : each.dataAtRisk()));
+    }
+
+    /** Counts the runs that decided the verdict. */
+    private static String runsMet(Point point) {
+        return !hasWorstSeed(point)
+                ? point.met() + " of " + point.runs()
+                : point.confirmation()
+                        .deciding()
+                        .map(each -> (each.runs() - each.missed() - each.unknown()) + " of " + each.runs())
+                        .orElseThrow();
     }
 
     /** Each figure is the worst of all runs. */

@@ -28,13 +28,7 @@ public record ConfirmedVerdicts(Confirmation confirmation) {
     /** Returns the summary of the stated runs with the confirmed status. */
     public StudySummary in(StudySummary stated) {
         StudySummary.FirstRun first = stated.details();
-        StudySummary judged = stated.with(new StudySummary.FirstRun(
-                first.states(),
-                first.warnings(),
-                first.estimate(),
-                first.attempts(),
-                in(first.expectations()),
-                first.leastCost()));
+        StudySummary judged = stated.with(first.with(first.states(), in(first.expectations())));
         return confirmation
                 .deciding()
                 .filter(each -> stated.severity() == 0 || each.doubt() == null)
@@ -68,7 +62,8 @@ public record ConfirmedVerdicts(Confirmation confirmation) {
                 found,
                 null,
                 of.worst(),
-                of.runs());
+                of.runs(),
+                of.least());
     }
 
     private FaultResult in(FaultResult fault) {

@@ -1,6 +1,7 @@
 package dsqlsim.report;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dsqlsim.vocabulary.MetricKey;
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param doubt the reason behind {@code found} as a value; left out if it is none of the listed kinds. Later versions can add kinds.
  * @param worst the worst value of several replications, whose median is {@code value}; left out for one run
  * @param runs in a comparison, the runs that could decide it; otherwise null, and left out
+ * @param least the lower bound that {@code found} states, in a run without a value; otherwise left out
  */
 public record ExpectationResult(
         @JsonProperty(required = true) String text,
@@ -36,24 +38,35 @@ public record ExpectationResult(
         ExpectationDoubt doubt,
 
         @JsonInclude(JsonInclude.Include.NON_NULL) Double worst,
-        @JsonInclude(JsonInclude.Include.NON_NULL) DecidingRuns runs) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) DecidingRuns runs,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Double least) {
 
     /** Of a single run. */
     public ExpectationResult(String text, Double value, Verdict verdict, int line, String unit, String found) {
-        this(text, value, verdict, line, unit, found, null, null, null);
+        this(text, value, verdict, line, unit, found, null, null, null, null);
     }
 
-    /** Returns this result with a doubt, which may be null. */
-    public ExpectationResult withDoubt(ExpectationDoubt kind) {
-        return new ExpectationResult(text, value, verdict, line, unit, found, kind, worst, runs);
+    /** Returns this result with a doubt, and with the lower bound of a missing value. Both may be null. */
+    public ExpectationResult withDoubt(ExpectationDoubt kind, Double bound) {
+        return new ExpectationResult(text, value, verdict, line, unit, found, kind, worst, runs, bound);
     }
 
     /** Returns this result with the runs behind it. */
     public ExpectationResult decidedBy(DecidingRuns counted) {
-        return new ExpectationResult(text, value, verdict, line, unit, found, doubt, worst, counted);
+        return new ExpectationResult(text, value, verdict, line, unit, found, doubt, worst, counted, least);
     }
 
-    /** One expectation over all replications, which miss it if any does. */
+    ExpectationResult withWorst(Double figure, String words) {
+        return new ExpectationResult(
+                text, figure == null ? null : value, verdict, line, unit, words, null, figure, runs, null);
+    }
+
+    /** Returns the worst value, or the lower bound that takes its place; null without either. */
+    public Double figure() {
+        return worst != null ? worst : value != null ? value : least;
+    }
+
+    /** One expectation over all replications, which miss it if any does. It quotes the worst run. */
     public static ExpectationResult over(List<ExpectationResult> runs) {
         ExpectationResult first = runs.get(0);
         Verdict verdict = Verdict.worst(runs.stream().map(ExpectationResult::verdict));
@@ -62,9 +75,15 @@ public record ExpectationResult(
                 .filter(Objects::nonNull)
                 .sorted()
                 .toList();
+        double sign = first.isLowWorse() ? -1 : 1;
+        // A run without a figure, such as one that never recovered, is the worst of its verdict.
+        Comparator<ExpectationResult> byHarm = Comparator.comparing((ExpectationResult each) -> each.verdict == verdict)
+                .thenComparingDouble(each -> each.figure() == null ? Double.MAX_VALUE : sign * each.figure());
+        // The figure explains a miss. Any other verdict needs the words of a run.
         Optional<ExpectationResult> quoted = runs.stream()
-                .filter(each -> each.verdict == verdict && each.found != null)
-                .findFirst();
+                .filter(each -> each.verdict == verdict && (verdict == Verdict.MISSED || each.found != null))
+                .max(byHarm)
+                .filter(each -> each.found != null);
         return new ExpectationResult(
                 first.text,
                 values.isEmpty() ? null : values.get((values.size() - 1) / 2),
@@ -73,24 +92,23 @@ public record ExpectationResult(
                 first.unit,
                 quoted.map(each -> each.foundIn(runs)).orElse(null),
                 quoted.map(ExpectationResult::doubt).orElse(null),
-                worst(runs, verdict),
+                runs.stream()
+                        .filter(each -> each.figure() != null)
+                        .max(byHarm)
+                        .map(ExpectationResult::figure)
+                        .orElse(null),
+                null,
                 null);
     }
 
-    /** Returns the most extreme value of the runs that have the worst verdict; null if no run has a value. */
-    private static Double worst(List<ExpectationResult> runs, Verdict verdict) {
-        String text = runs.get(0).text;
-        boolean lowIsWorse = text.contains(">")
+    /** Returns true if a lower value is worse. */
+    @JsonIgnore
+    public boolean isLowWorse() {
+        return text.contains(">")
                 || (text.contains("==")
                         && MetricKey.parse(text.split("[ (=]", 2)[0])
                                 .filter(each -> each.name().isHigherBetter())
                                 .isPresent());
-        return runs.stream()
-                .filter(each -> each.value != null)
-                .max(Comparator.comparing((ExpectationResult each) -> each.verdict == verdict)
-                        .thenComparingDouble(each -> lowIsWorse ? -each.value : each.value))
-                .map(ExpectationResult::value)
-                .orElse(null);
     }
 
     /** Returns this run's finding, with the number of runs that share it. */

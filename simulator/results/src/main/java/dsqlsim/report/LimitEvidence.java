@@ -64,6 +64,13 @@ public record LimitEvidence(
                         + decisive.reason()
                 : found;
         return new ExpectationResult(limit.text(), value, judged.verdict(), limit.line(), limit.unit(), words)
-                .withDoubt(explained && decisive.doubt() != null ? decisive.doubt() : doubt);
+                .withDoubt(
+                        explained && decisive.doubt() != null ? decisive.doubt() : doubt,
+                        value == null
+                                        && doubt == ExpectationDoubt.NO_RECOVERY
+                                        && range != null
+                                        && Double.isFinite(range.least())
+                                ? (Double) range.least()
+                                : null);
     }
 }

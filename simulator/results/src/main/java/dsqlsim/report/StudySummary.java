@@ -8,6 +8,7 @@ import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.Replications.Interval;
 import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
+import dsqlsim.report.StatedLimit.LimitForm;
 import dsqlsim.text.Figures;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -41,6 +43,7 @@ import java.util.stream.Stream;
  * @param close true if a downtime of any run is near its objective
  * @param duplicates the most transactions that took effect twice in one run; left out if 0, and up to 0.12.0
  * @param worst the worst run; null in a result, and up to 0.9.0
+ * @param limits each limit with its verdict; left out up to 0.14.0
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record StudySummary(
@@ -63,7 +66,8 @@ public record StudySummary(
         FirstRun first,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean close,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) long duplicates,
-        @JsonProperty("worst-run") RunAccount worst) {
+        @JsonProperty("worst-run") RunAccount worst,
+        List<JudgedLimit> limits) {
     /** The name of the RTO in which an open outage counts with its proven length. */
     public static final String DOWNTIME = "downtime";
 
@@ -71,6 +75,10 @@ public record StudySummary(
 
     /** A report shows at most this many points, and only these store their worst run. */
     public static final int POINTS_SHOWN = 500;
+
+    public StudySummary {
+        limits = Frozen.list(limits);
+    }
 
     /**
      * The facts that only the first run gives. Its expectations and the abort rates of its states cover all runs of a point.
@@ -93,12 +101,16 @@ public record StudySummary(
         public FirstRun {
             expectations = Frozen.list(expectations);
         }
+
+        FirstRun with(List<WorkloadStates> pooled, List<ExpectationResult> judged) {
+            return new FirstRun(pooled, warnings, estimate, attempts, judged, leastCost);
+        }
     }
 
     /** Returns the summary of a run of which only the status is stored. */
     public static StudySummary of(RunStatus status, long seed) {
         return new StudySummary(
-                status, 1, 1, null, seed, null, null, null, null, null, null, null, 0, null, false, 0, null);
+                status, 1, 1, null, seed, null, null, null, null, null, null, null, 0, null, false, 0, null, null);
     }
 
     /** Summarizes one run without assembling its result, which can take a control run. */
@@ -162,7 +174,8 @@ public record StudySummary(
                 null,
                 faults.stream().anyMatch(Outages::isCloseCall),
                 DuplicateCommits.in(workloads),
-                null);
+                null,
+                limits.stream().map(each -> JudgedLimit.of(each, faults)).toList());
     }
 
     /** Summarizes a result of any release. */
@@ -206,7 +219,8 @@ public record StudySummary(
                 null,
                 one.close,
                 one.duplicates,
-                null);
+                null,
+                one.limits);
     }
 
     private static long answered(List<WorkloadResult> workloads) {
@@ -275,7 +289,7 @@ public record StudySummary(
     }
 
     /** Either extent is null if its runs tested no fault. */
-    private static Extent max(Extent one, Extent other) {
+    static Extent max(Extent one, Extent other) {
         return one == null ? other : other == null ? one : one.max(other);
     }
 
@@ -311,7 +325,8 @@ public record StudySummary(
                 first,
                 close || later.close,
                 Math.max(duplicates, later.duplicates),
-                shown);
+                shown,
+                JudgedLimit.merged(limits, later.limits));
     }
 
     /** Returns the number of UNKNOWN runs; null if an older file does not have it. */
@@ -325,6 +340,10 @@ public record StudySummary(
     /** Returns 2 for FAIL, 1 for UNKNOWN, and otherwise 0. */
     public int severity() {
         return List.of(RunStatus.UNKNOWN, RunStatus.FAIL).indexOf(status) + 1;
+    }
+
+    public Optional<JudgedLimit> limit(StatedLimit id) {
+        return limits.stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
     public FirstRun details() {
@@ -377,7 +396,8 @@ public record StudySummary(
                 all,
                 close,
                 duplicates,
-                worst);
+                worst,
+                limits);
     }
 
     /** Returns this summary with a status that further evidence gave to all its runs. */
@@ -399,28 +419,39 @@ public record StudySummary(
                 first,
                 close,
                 duplicates,
-                worst);
+                worst,
+                limits);
     }
 
     public StudySummary withWorst(RunAccount run) {
+        return withFigures(downtime, dataAtRisk, duplicates, run, limits);
+    }
+
+    /** Returns this summary with the account of a further run, and the worse of each figure. That run joins no count or mean. */
+    StudySummary withFiguresOf(StudySummary further, List<JudgedLimit> itsLimits) {
+        StudySummary both = and(further);
+        return withFigures(
+                both.downtime, both.dataAtRisk, both.duplicates, further.worst, JudgedLimit.merged(limits, itsLimits));
+    }
+
+    /** Returns this summary with other limits. Its downtime and its data at risk include their figures. */
+    StudySummary withLimits(List<JudgedLimit> others, List<ExpectationResult> expectations) {
+        Extent down = downtime;
+        Extent loss = dataAtRisk;
+        for (JudgedLimit each : others) {
+            if (each.limit().verdict() != Verdict.MET && each.id().kind() == LimitForm.RTO) {
+                down = max(down, each.extent());
+            } else if (each.limit().verdict() != Verdict.MET && each.id().kind() == LimitForm.RPO) {
+                loss = max(loss, each.extent());
+            }
+        }
+        return withFigures(down, loss, duplicates, worst, others).with(details().with(details().states, expectations));
+    }
+
+    private StudySummary withFigures(Extent down, Extent loss, long twice, RunAccount run, List<JudgedLimit> judged) {
         return new StudySummary(
-                status,
-                runs,
-                alike,
-                unknown,
-                seed,
-                reason,
-                doubt,
-                downtime,
-                dataAtRisk,
-                rto,
-                rpo,
-                cost,
-                attempts,
-                first,
-                close,
-                duplicates,
-                run);
+                status, runs, alike, unknown, seed, reason, doubt, down, loss, rto, rpo, cost, attempts, first, close,
+                twice, run, judged);
     }
 
     /**
@@ -440,8 +471,7 @@ public record StudySummary(
             }
             pooled.add(new WorkloadStates(each.workload(), each.pool(), periods));
         }
-        return with(new FirstRun(
-                pooled, details().warnings, details().estimate, details().attempts, expectations, details().leastCost));
+        return with(details().with(pooled, expectations));
     }
 
     /** Returns the metrics of a single run, together with its downtime and its data at risk. */

@@ -71,7 +71,7 @@ public record StudyRun(int point, int replication, long seed, List<RunFinding> f
         for (ExpectationResult each : judged.expectations()) {
             all.add(new RunFinding(each.text(), each.value(), word(each.verdict()), each.found()));
             if (each.doubt() != null) {
-                all.add(text(DOUBT + each.text(), word(each.doubt())));
+                all.add(new RunFinding(DOUBT + each.text(), each.least(), "ok", word(each.doubt())));
             }
         }
         for (int i = 0; i < judged.faults().size(); i++) {

@@ -13,6 +13,7 @@ import dsqlsim.run.conclude.RunLimits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -178,6 +179,7 @@ final class StudyRuns {
         private final double[] values;
         private final String[] found;
         private final String[] doubts;
+        private final Map<Integer, Double> bounds = new HashMap<>(); // Looked up, never iterated.
 
         private VerdictColumn(int replications) {
             verdicts = new String[replications];
@@ -207,6 +209,11 @@ final class StudyRuns {
                     .filter(each -> StudyRun.word(each).equals(doubts[replication]))
                     .findFirst()
                     .orElseGet(() -> OlderReasons.doubt(found[replication]));
+        }
+
+        /** Returns the lower bound of an expectation without a value, or null. */
+        Double least(int replication) {
+            return bounds.get(replication);
         }
 
         int size() {
@@ -243,6 +250,9 @@ final class StudyRuns {
                 VerdictColumn doubted = columns.get(table.metric(row).substring(StudyRun.DOUBT.length()));
                 if (doubted != null) {
                     doubted.doubts[table.replication(row)] = table.found(row);
+                    if (!Double.isNaN(table.value(row))) {
+                        doubted.bounds.put(table.replication(row), table.value(row));
+                    }
                 }
             }
         });

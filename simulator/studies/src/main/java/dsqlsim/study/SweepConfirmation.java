@@ -9,9 +9,9 @@ import dsqlsim.render.summary.Summarizer;
 import dsqlsim.report.Confirmation;
 import dsqlsim.report.Confirmation.WorstSeed;
 import dsqlsim.report.ConfirmedVerdicts;
+import dsqlsim.report.DecidingFigures;
 import dsqlsim.report.ResultJson;
-import dsqlsim.report.RunAccount;
-import dsqlsim.report.RunAccount.RunEffect;
+import dsqlsim.report.RunResult;
 import dsqlsim.report.StudyPlan;
 import dsqlsim.report.StudySummary;
 import dsqlsim.run.conclude.Reproduction;
@@ -51,36 +51,20 @@ public record SweepConfirmation(boolean makesRuns, Tasks tasks, PointProgress pr
      * The confirmation of one point, as a folder stores it.
      *
      * @param events the events that its further runs took
-     * @param worst the account of the worst seed; null without one
+     * @param worst the summary and the account of the worst seed; null without one
      */
     record ConfirmedPoint(
             Confirmation confirmation,
             long events,
-            @Nullable RunAccount worst) {
+            @Nullable StudySummary worst) {
 
         ConfirmedPoint withDecidingBudget(@Nullable Long budget) {
             return new ConfirmedPoint(confirmation.withDecidingBudget(budget), events, worst);
         }
 
-        /** Returns a point's summary with the confirmed status, and with the cause and the command of the worst seed. */
+        /** Returns a point's summary with the confirmed status, and with the figures that decided it. */
         StudySummary in(StudySummary stated) {
-            StudySummary judged = new ConfirmedVerdicts(confirmation).in(stated);
-            if (worst == null || stated.worst() == null) {
-                return judged;
-            }
-            RunEffect own = stated.worst().effect();
-            RunEffect other = worst.effect();
-            RunEffect explained = new RunEffect(
-                    judged.status(),
-                    own.rto(),
-                    own.close(),
-                    other.cause(),
-                    own.phase(),
-                    other.setting(),
-                    other.value(),
-                    other.assumed(),
-                    other.misses());
-            return judged.withWorst(stated.worst().withEffect(explained).withCommand(worst.command()));
+            return new DecidingFigures(confirmation).in(new ConfirmedVerdicts(confirmation).in(stated), worst);
         }
     }
 
@@ -160,7 +144,7 @@ public record SweepConfirmation(boolean makesRuns, Tasks tasks, PointProgress pr
         return new SeedTest(study.scenario(point), study.plan().seed(), limits, _ -> true);
     }
 
-    private RunAccount account(Study study, int point, WorstSeed run) {
+    private StudySummary account(Study study, int point, WorstSeed run) {
         Scenario scenario = study.scenario(point);
         var port = study.portedTo(point);
         ConfirmedRun again = new ConfirmedRun(
@@ -168,9 +152,11 @@ public record SweepConfirmation(boolean makesRuns, Tasks tasks, PointProgress pr
                 written -> port.isEmpty() ? Optional.of(written) : StruckScenario.on(written, port.get()),
                 tasks,
                 SeedProgress.NONE);
-        return Summarizer.accountOf(again.worstRun(study.plan().seed(), run))
-                .withCommand(Reproduction.once(scenario, run.seed())
-                        + run.durationOption()
-                        + port.map(each -> " --as " + each.name()).orElse(""));
+        RunResult result = again.worstRun(study.plan().seed(), run);
+        return Summarizer.studyOf(result)
+                .withWorst(Summarizer.accountOf(result)
+                        .withCommand(Reproduction.once(scenario, run.seed())
+                                + run.durationOption()
+                                + port.map(each -> " --as " + each.name()).orElse("")));
     }
 }
