@@ -306,8 +306,8 @@ final class ClientOracles {
             // A prompt success shows service from its start. The client's own work does not delay it.
             long resumed = series.stream()
                     .filter(each -> each.succeeded && each.end == next)
-                    .filter(each -> next - lastBegan(each) <= Math.max(2 * SECOND, each.work + SECOND))
-                    .mapToLong(ClientOracles::lastBegan)
+                    .filter(each -> next - promptSince(log, each) <= Math.max(2 * SECOND, each.work + SECOND))
+                    .mapToLong(each -> promptSince(log, each))
                     .reduce(to, Math::min);
             if (resumed - from > 2 * SECOND + 3 * usual) {
                 stalls.add(new Span(from, resumed));
@@ -321,8 +321,13 @@ final class ClientOracles {
         return stalls;
     }
 
-    private static long lastBegan(Request request) {
-        return request.attempts.get(request.attempts.size() - 1).beganAt;
+    /** Returns the time after which a request no longer waited. Behind a proxy, its first statement waits instead of BEGIN. */
+    private static long promptSince(MetricLog log, Request request) {
+        Attempt last = request.attempts.getLast();
+        return log.calls.stream()
+                .filter(each -> each.attempt() == last && each.end() - each.start() > SECOND)
+                .mapToLong(Call::end)
+                .reduce(last.beganAt, Math::max);
     }
 
     private static double covered(MetricQuery of, List<Span> spans) {
