@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The outages and verdicts of the report, for requests with a known outcome. A region fails after 20 s. */
 class ServedOutagesTest {
@@ -101,6 +103,31 @@ class ServedOutagesTest {
 
         assertThat((Long) report.get("rto-ms")).isBetween(7_950L, 8_000L);
         assertThat(report).containsEntry("verdict", "met");
+    }
+
+    /** Each transaction needs eight slow answers. The stall is shorter than three transactions. */
+    @ParameterizedTest
+    @CsvSource({"300, 5, 4000", "700, 1, 4000", "1500, 1, 6000"})
+    void aStallInSlowServiceHasItsOwnLength(long answerMillis, int clients, long stall) throws Exception {
+        begin("{region: {rto: 2s}}");
+        for (int client = 0; client < clients; client++) {
+            RequestOrigin origin = origin(0);
+            long at = 370L * client;
+            for (int answer = 1; at < 60_000; answer++) {
+                long end = at + answerMillis > FAULT_AT && at < FAULT_AT + stall ? FAULT_AT + stall : at + answerMillis;
+                now = end * MILLI;
+                if (answer % 8 == 0) {
+                    recording.service().succeeded(origin, true, at * MILLI, now);
+                } else {
+                    recording.service().answered(origin, false, at * MILLI, now);
+                }
+                at = end;
+            }
+        }
+        JsonObject report = report(62_000);
+
+        assertThat((Long) report.get("rto-ms")).isBetween(stall - answerMillis, stall + answerMillis);
+        assertThat(report).containsEntry("verdict", "missed");
     }
 
     @Test

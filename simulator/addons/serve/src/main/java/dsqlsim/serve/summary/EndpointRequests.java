@@ -1,7 +1,11 @@
 package dsqlsim.serve.summary;
 
+import dsqlsim.measure.outage.LatencyLimits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /** The requests of one kind at one endpoint, in bounded memory. A long session keeps an even sample, and its stalls apart from that. */
 final class EndpointRequests {
@@ -63,8 +67,41 @@ final class EndpointRequests {
     private final EvenSample prompt = new EvenSample();
     private final EvenSample stalls = new EvenSample();
 
+    /** The lengths of the slow answers since the last prompt one, by their end. */
+    private final TreeMap<Long, Long> slowAnswers = new TreeMap<>();
+
+    /** True once an answer was prompt. Until then, no answer shows that the first slow ones are late. */
+    private boolean wasPrompt;
+
     void add(TimedRequest request) {
-        (request.stalled() ? stalls : prompt).add(request);
+        (request.stalled() && !isSteady(request) ? stalls : prompt).add(request);
+        if (request.served()) {
+            answeredPromptly();
+        } else if (request.answered() && !request.login()) {
+            slowAnswers.put(request.endedAt, request.endedAt - request.sentAt);
+            slowAnswers
+                    .headMap(Objects.requireNonNullElse(slowAnswers.floorKey(request.sentAt), 0L))
+                    .clear();
+        }
+    }
+
+    /** Adds evidence of service that took no answer of its own. */
+    void mark(long at) {
+        prompt.add(new TimedRequest(at, at, true));
+    }
+
+    void answeredPromptly() {
+        slowAnswers.clear();
+        wasPrompt = true;
+    }
+
+    /** Returns true if a slow answer is not late beside the preceding one. Its probes would make steady slowness look like stalls. */
+    private boolean isSteady(TimedRequest request) {
+        Map.Entry<Long, Long> preceding = slowAnswers.floorEntry(request.sentAt);
+        if (preceding == null) {
+            return request.answered && !wasPrompt;
+        }
+        return request.answered && !LatencyLimits.isLate(preceding.getValue(), request.endedAt - request.sentAt);
     }
 
     /**

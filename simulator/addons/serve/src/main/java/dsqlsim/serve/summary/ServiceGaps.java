@@ -112,6 +112,8 @@ public final class ServiceGaps {
             if (!addIfProbe(origin, stall)) {
                 series(write).get(origin.region()).add(stall);
             }
+        } else {
+            series(write).get(origin.region()).answeredPromptly();
         }
     }
 
@@ -124,9 +126,9 @@ public final class ServiceGaps {
             return;
         }
         moves.succeeded(new OriginRequest(origin, sentAt, now, false));
-        transactions.get(region).add(write ? new TimedRequest(now, now, true) : commit);
+        series(write).get(region).add(commit);
         if (write) {
-            writes.get(region).add(commit);
+            transactions.get(region).mark(now);
         }
     }
 
