@@ -30,6 +30,10 @@ public record ConnectionFailure(List<Target> endpoints, double share, String mod
         return mode.equals(FIS);
     }
 
+    public boolean keepsOpenConnections() {
+        return mode.equals("refuse");
+    }
+
     @Override
     public Action sampled(Settings settings, long key) {
         return isDrill()

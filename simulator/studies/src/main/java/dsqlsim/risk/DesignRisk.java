@@ -12,6 +12,7 @@ import dsqlsim.significance.Significance;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -64,8 +65,9 @@ public final class DesignRisk {
      * @param runs at least one for each source of failures, whatever this says
      * @param settledSeconds so long a stretch without changes is run at most
      * @param watchedSeconds so long users may be away after the last repair
+     * @param onsetSeconds by hazard, the time by which a timer that its failure starts can stop service
      */
-    public record Effort(int runs, double settledSeconds, double watchedSeconds) {}
+    public record Effort(int runs, double settledSeconds, double watchedSeconds, Map<Integer, Double> onsetSeconds) {}
 
     /**
      * The figures of a year.
@@ -97,6 +99,9 @@ public final class DesignRisk {
 
     /** The keys of the first runs. Looked up, never iterated. */
     private final Set<Long> pilotKeys = new LinkedHashSet<>();
+
+    /** By hazard, the one run that outlasts its {@link Effort#onsetSeconds}. Looked up, never iterated. */
+    private final Map<Integer, EpisodeOutcome> pastOnset = new HashMap<>();
 
     private double settled;
     private double watched;
@@ -212,13 +217,20 @@ public final class DesignRisk {
     private Observed observed(PlannedRun task, boolean pilot) {
         Episode held = task.episode.held(settled);
         EpisodeOutcome outcome = runner.run(new EpisodeRun(held, watched, task.key, pilot));
+        boolean standsForLonger = pilot || task.episode.length() > settled;
+        if (task.kind.single()
+                && standsForLonger
+                && outcome.lasting() == null
+                && effort.onsetSeconds.containsKey(task.kind.one)
+                && pastOnset(task.kind.one).lasting() != null) {
+            return new Observed(task.episode, pastOnset(task.kind.one), null, false);
+        }
         boolean usual = task.episode.failures().stream().allMatch(each -> lasting.contains(each.hazard()));
         boolean followed = task.kind.single() && !outcome.interrupted().isEmpty();
         if (settled < effort.settledSeconds && !usual && !followed && outcome.goesOnIn(task.episode)) {
             outcome = system.suffer(task.episode.held(effort.settledSeconds), effort.watchedSeconds, task.key);
         }
-        Observed observed = Observed.followed(
-                system, task.episode, outcome, pilot || task.episode.length() > settled, watched, task.key);
+        Observed observed = Observed.followed(system, task.episode, outcome, standsForLonger, watched, task.key);
         Episode longer = task.episode.held(effort.settledSeconds);
         if (observed.unrepaired() != null
                 && task.episode.length() < observed.recoverySeconds()
@@ -228,6 +240,13 @@ public final class DesignRisk {
             return new Observed(task.episode, outcome, observed.unrepaired(), false);
         }
         return observed;
+    }
+
+    /** Returns a run in which a failure outlasts the timer that it starts. Such a run is expensive, so all episodes share it. */
+    private synchronized EpisodeOutcome pastOnset(int hazard) {
+        Episode episode = Episode.of(hazard, effort.onsetSeconds.get(hazard) + effort.watchedSeconds);
+        return pastOnset.computeIfAbsent(
+                hazard, _ -> system.suffer(episode, effort.watchedSeconds, Randomness.key(seed, hazard)));
     }
 
     /** Twice the time after which nothing changed any more for users while something was failed, and half a minute. */

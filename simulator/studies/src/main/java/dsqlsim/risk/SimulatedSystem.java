@@ -1,13 +1,17 @@
 package dsqlsim.risk;
 
 import dsqlsim.architecture.Architecture;
+import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.evidence.CaseRunner;
 import dsqlsim.evidence.FailureOutcome;
 import dsqlsim.evidence.FailureRun;
 import dsqlsim.evidence.RunRequest;
+import dsqlsim.fault.ClockFault;
+import dsqlsim.fault.ConnectionFailure;
 import dsqlsim.fault.DiskFault;
 import dsqlsim.fault.Fault;
 import dsqlsim.ledger.Preset;
+import dsqlsim.ledger.Settings;
 import dsqlsim.measure.downtime.UsersAway;
 import dsqlsim.random.Randomness;
 import dsqlsim.refit.OperatorPolicy;
@@ -41,6 +45,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates episodes of failures on one architecture under a scenario's load. The scenario's own faults are left out. */
@@ -129,6 +134,30 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
                         scenario.settings().nanos("risk.settled-after"),
                         operated + ScenarioTimers.lagLimitNanos(scenario))
                 / NANOS;
+    }
+
+    /** Returns {@link DesignRisk.Effort#onsetSeconds}. Clocks keep their bound for some time, and open connections outlive refusals. */
+    static Map<Integer, Double> onsetSeconds(Port fit, List<FailureRate> failures) {
+        Settings settings = fit.scenario().settings().remembering();
+        boolean dsql = fit.architecture().family() == Family.DSQL;
+        long oldest = fit.scenario().workloads().stream()
+                .mapToLong(each -> each.connections().maxAgeNanos())
+                .reduce(0, Math::max);
+        Map<Integer, Double> onsets = new TreeMap<>();
+        for (int hazard = 0; hazard < failures.size(); hazard++) {
+            long nanos = switch (failures.get(hazard).action()) {
+                case ClockFault clock
+                when dsql && clock.wrong() instanceof ClockFault.LoseSync -> settings.nanos("clock.void-after");
+                case ConnectionFailure refusal
+                when refusal.keepsOpenConnections() ->
+                    dsql ? Math.min(oldest, settings.nanos("router.connection-max-age")) : oldest;
+                default -> Long.MAX_VALUE;
+            };
+            if (nanos < ScenarioTimers.MAX_RECOVERY_NANOS) {
+                onsets.put(hazard, nanos / NANOS);
+            }
+        }
+        return onsets;
     }
 
     @Override

@@ -49,7 +49,7 @@ class EpisodeRunsTest {
             made.add(new EpisodeRun(episode, watched, key, false));
             return downFor(episode, 20 * share(key));
         };
-        DesignRisk risk = new DesignRisk(SIX_A_YEAR, system, 1, new Effort(20, 120, 120)).run(1, null);
+        DesignRisk risk = new DesignRisk(SIX_A_YEAR, system, 1, new Effort(20, 120, 120, Map.of())).run(1, null);
         int before = made.size();
 
         double saved = risk.saved((episode, watched, key) -> downFor(episode, 20 * share(key) - 10), 1);
@@ -112,7 +112,7 @@ class EpisodeRunsTest {
                 return new LastingOutage(EpisodeOutcome.FAULT, "tested", false);
             }
         };
-        return new DesignRisk(SIX_A_YEAR, system, 1, new Effort(8, 20, 120))
+        return new DesignRisk(SIX_A_YEAR, system, 1, new Effort(8, 20, 120, Map.of()))
                 .run(1, null)
                 .findings()
                 .unrecovered();

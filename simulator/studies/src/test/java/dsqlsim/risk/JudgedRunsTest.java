@@ -50,7 +50,7 @@ class JudgedRunsTest {
 
     private static DesignRisk study(String length, FailingSystem system) throws InterruptedException {
         List<Hazard> hazards = List.of(new Hazard("part", "part", 1, DistributionParser.parse(length)));
-        return new DesignRisk(hazards, system, 1, new Effort(1, 300, 120)).run(1, null);
+        return new DesignRisk(hazards, system, 1, new Effort(1, 300, 120, Map.of())).run(1, null);
     }
 
     private static JudgedObjective judge(DesignRisk risk, Function<RunRequest, JudgedFailure> run) {
