@@ -57,6 +57,31 @@ class CauseReplayTest {
     @TempDir
     private Path folder;
 
+    /** A replay raises a limit fourfold, and AWS grants 100 connections a second. */
+    @ParameterizedTest
+    @CsvSource({"20, true", "30, false"})
+    void noReplayExceedsAQuotaThatAwsDoesNotRaise(int rate, boolean raised) throws InvalidScenario {
+        Scenario scenario = ScenarioReader.read("quota.yaml", """
+                dsqlsim: 1
+                duration: 25s
+                topology: {architecture: dsql-single-region}
+                settings: {router.connect-rate: %d/s, router.connect-burst: 10}
+                workload: [{name: a, arrivals: 10/s, transactions: {reads: 1}, retry: none, connections: {max-age: 0s}}]
+                faults: [{at: 5s, for: 8s, load: {workload: a, factor: x4}}]
+                """.formatted(rate), List.of());
+        RunResult result = Runs.run(scenario, scenario.topology().design(), 1, Options.STANDARD);
+
+        String cause = WorstOutage.explained(CauseReplay.test(result, scenario))
+                .orElseThrow()
+                .cause()
+                .orElseThrow();
+
+        assertThat(cause).contains("53400");
+        assertThat(cause.contains("router.connect-rate = " + 4 * rate + "/s"))
+                .as(cause)
+                .isEqualTo(raised);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             timeout: 10s                  | timeout

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Finds the parts of a scenario that the real service does not offer. Such a scenario runs, but does not pass. */
-final class ImpossibleSystems {
+public final class ImpossibleSystems {
     private static final String MAX_AGE = "router.connection-max-age";
     private static final String TRANSACTION_AGE = "limits.transaction-age";
     /** The quotas of DSQL that AWS does not raise. */
@@ -47,6 +47,15 @@ final class ImpossibleSystems {
         return checks.found;
     }
 
+    /** Returns true if a setting is above a quota of DSQL that AWS does not raise. */
+    public static boolean exceedsFixedQuota(Settings settings, String id) {
+        return FIXED_QUOTAS.contains(id) && amount(settings, id) > amount(settings.with(id, quotaOf(id)), id);
+    }
+
+    private static String quotaOf(String id) {
+        return Ledger.find(id).orElseThrow().awsSingle();
+    }
+
     private void add(String reason, String step) {
         found.add(Doubt.of(WarningKind.IMPOSSIBLE_SYSTEM, reason, step));
     }
@@ -62,11 +71,10 @@ final class ImpossibleSystems {
     }
 
     private void quota(String id) {
-        String stated = settings.text(id);
-        String quota = Ledger.find(id).orElseThrow().awsSingle();
-        if (amount(settings, id) > amount(settings.with(id, quota), id)) {
+        if (exceedsFixedQuota(settings, id)) {
             add(
-                    id + " = " + stated + " exceeds DSQL's quota of " + quota + ", which AWS does not raise",
+                    id + " = " + settings.text(id) + " exceeds DSQL's quota of " + quotaOf(id)
+                            + ", which AWS does not raise",
                     "remove that setting");
         }
     }

@@ -1,6 +1,7 @@
 package dsqlsim.sensitivity;
 
 import dsqlsim.fault.Fault;
+import dsqlsim.ledger.Ledger;
 import dsqlsim.refit.InputLines;
 import dsqlsim.render.narrative.WorstOutage;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -9,6 +10,7 @@ import dsqlsim.report.OutageSpan;
 import dsqlsim.report.Outages;
 import dsqlsim.report.ReplayedOutage;
 import dsqlsim.run.conclude.Variation;
+import dsqlsim.scenario.ImpossibleSystems;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.text.Durations;
@@ -135,7 +137,7 @@ record ReplayOverrides(Scenario scenario, WorstOutage outage, boolean open, doub
             double longest = longestNanos(value);
             if (longest == 0) {
                 relieved(wait.setting(), value)
-                        .filter(each -> !longer)
+                        .filter(each -> !longer && !exceedsQuota(wait.setting(), each))
                         .ifPresent(each -> values.put(settable(wait.setting()), each));
                 return values;
             }
@@ -179,6 +181,13 @@ record ReplayOverrides(Scenario scenario, WorstOutage outage, boolean open, doub
             return Optional.of((setting.endsWith("failures") ? count / 2 : count * CAPACITY_FACTOR) + number.group(2));
         }
         return value.equals("on") ? Optional.of("off") : Optional.empty();
+    }
+
+    /** A replay is advice, so it uses no value that AWS does not grant. */
+    private boolean exceedsQuota(String setting, String value) {
+        return Ledger.find(setting).isPresent()
+                && ImpossibleSystems.exceedsFixedQuota(
+                        scenario.settings().remembering().with(setting, value), setting);
     }
 
     /** Returns a path as {@code --set} takes it. A fault or workload whose name is a default has only its index in the file. */
