@@ -6,6 +6,7 @@ import dsqlsim.invariant.Invariant;
 import dsqlsim.kernel.LoadScale.WorkloadScale;
 import dsqlsim.measure.counts.FaultWindows;
 import dsqlsim.measure.counts.FaultWindows.Injection;
+import dsqlsim.measure.counts.NotedEvents.Mark;
 import dsqlsim.measure.counts.OutageMarks;
 import dsqlsim.measure.counts.Period;
 import dsqlsim.measure.counts.Phases;
@@ -386,7 +387,7 @@ final class OutageDetails {
                 : null;
     }
 
-    /** Returns true if the only region that the clients of a series use is still lost, and nothing has reacted to that. */
+    /** Returns true if the only region that the clients of a series use is still lost, and no later event can have helped them. */
     boolean lostItsRegion(SeriesId series, Injection injection) {
         List<ClientTraits> clients = clientsOf(series);
         return entry.kind().equals("region-outage")
@@ -396,7 +397,12 @@ final class OutageDetails {
                         .allMatch(each -> !each.failsOver()
                                 && each.home()
                                         == evidence.traits().faultRegions().get(fault))
-                && evidence.marks().all().firstIndex(injection.at() + 1, Long.MAX_VALUE, _ -> true) < 0;
+                && evidence.marks().all().firstIndex(injection.at() + 1, Long.MAX_VALUE, this::canMoveClients) < 0;
+    }
+
+    /** An event of DSQL's nodes, such as an eviction, helps only the clients of the other regions. */
+    private boolean canMoveClients(Mark event) {
+        return plan.engine() != Engine.DSQL || event.subject() != null || event.fault() >= 0;
     }
 
     /** The median commit latency of a series' workload in a phase, in seconds; null without one. */
