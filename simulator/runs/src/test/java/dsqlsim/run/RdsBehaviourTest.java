@@ -97,6 +97,26 @@ class RdsBehaviourTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"rds.promotion-time=40s, 41", "aurora.restart-time=5s, 6"})
+    void aCrashedPrimaryReplaysItsLogWithoutAFailover(String setting, double seconds) {
+        RunResult result =
+                Told.run(RDS, "duration=100s", setting, "faults=[{at: 20s, for: 1s, crash: {role: writer}}]");
+        assertThat(downtime(result)).isBetween(seconds - 1, seconds + 1.5);
+        assertThat(result.events()).noneMatch(each -> each.type().equals("failover-started"));
+    }
+
+    @Test
+    void theProxyDropsItsClientsAfterABlueGreenSwitchover() {
+        RunResult result = Told.run(
+                PROXY,
+                "duration=60s",
+                "aurora.blue-green-time=10s",
+                "workload=[{name: app, arrivals: 2/s, transactions: {inserts: 1}, retry: none}]",
+                "faults=[{at: 20s, blue-green: {}}]");
+        assertThat(result.workloads().getFirst().transactions().gaveUp()).isBetween(10L, 35L);
+    }
+
     @Test
     void rdsLacksTheShortcutsOfAurora() {
         assertThat(downtime(Told.run(RDS, "aurora.driver=wrapper", "rds.dns-update=5m")))

@@ -50,6 +50,10 @@ final class AuroraConfig {
 
     final TimerSetting promotionTime;
     final TimerSetting restartTime;
+
+    /** The restart of a crashed writer. An RDS instance replays its log, as its promoted standby does. */
+    final TimerSetting recoveryTime;
+
     final TimerSetting rebootTime;
     final long restartGrace;
     final TimerSetting demotionTime;
@@ -138,7 +142,11 @@ final class AuroraConfig {
         promotionTime = settings.timer(rds ? "rds.promotion-time" : "aurora.promotion-time");
         restartTime = settings.timer("aurora.restart-time");
         rebootTime = settings.timer("aurora.reboot-time");
-        restartGrace = settings.nanos("aurora.restart-grace");
+        boolean replaysLog = rds && !settings.overridden("aurora.restart-time");
+        recoveryTime = replaysLog ? promotionTime : restartTime;
+        restartGrace = replaysLog && !settings.overridden("aurora.restart-grace")
+                ? Long.MAX_VALUE
+                : settings.nanos("aurora.restart-grace");
         demotionTime = settings.timer("aurora.demotion-time", "aurora.restart-time");
         recreationTime = settings.timer("aurora.recreation-time");
         recreatesInSameZone = settings.text("aurora.recreation-zone").equals("same");

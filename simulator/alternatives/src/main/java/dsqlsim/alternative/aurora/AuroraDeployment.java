@@ -52,6 +52,9 @@ final class AuroraDeployment implements Deployment, WaitSource, DeadlineSource, 
         this.global = global;
         Gateway direct = new SqlGateway(world, endpoints, injections);
         this.gateway = config.proxy ? new RdsProxy(world, config, endpoints, injections, direct) : direct;
+        if (gateway instanceof RdsProxy proxy) {
+            maintenance.onSwitchover(proxy::disconnectClients);
+        }
     }
 
     void begin(List<AuroraCluster> all) {

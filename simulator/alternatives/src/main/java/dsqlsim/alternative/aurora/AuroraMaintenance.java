@@ -39,6 +39,7 @@ final class AuroraMaintenance implements Maintenance {
     private MaintenanceTask task;
 
     private Listener listener;
+    private Runnable switchedOver = () -> {};
 
     /** {@code global} is null for a database in one region. */
     AuroraMaintenance(World world, MaintenanceConfig config, Endpoints endpoints, GlobalDatabase global) {
@@ -50,6 +51,11 @@ final class AuroraMaintenance implements Maintenance {
 
     void begin(List<AuroraCluster> all) {
         clusters = all;
+    }
+
+    /** Sets the action that follows each completed blue/green switchover. */
+    void onSwitchover(Runnable action) {
+        switchedOver = action;
     }
 
     boolean running() {
@@ -208,6 +214,7 @@ final class AuroraMaintenance implements Maintenance {
                 gaps.add(new Gap(volume.timeline(), green.appliedLsn(), volume.installed()));
             }
             moveEndpoints();
+            switchedOver.run();
         }
         green = null; // A later switchover needs a new copy of the upgraded database.
         end(Optional.empty());

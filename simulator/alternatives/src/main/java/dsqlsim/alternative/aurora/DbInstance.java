@@ -380,11 +380,14 @@ final class DbInstance extends Instance implements LogWriter.Owner {
         if (wrote) {
             epoch++;
             // The host reports the restart, so the control plane does not fail over at once.
-            graceEndsAtNanos = rebooting ? Long.MAX_VALUE : world.now() + aurora.restartGrace;
+            graceEndsAtNanos = rebooting || aurora.restartGrace == Long.MAX_VALUE
+                    ? Long.MAX_VALUE
+                    : world.now() + aurora.restartGrace;
             beat();
         }
         restartsAsReader |= rebooting && state == InstanceState.READER;
-        boot(rebooting ? aurora.rebootTime : aurora.restartTime, occurrences.next(randomKey, 21));
+        TimerSetting afterCrash = wrote ? aurora.recoveryTime : aurora.restartTime;
+        boot(rebooting ? aurora.rebootTime : afterCrash, occurrences.next(randomKey, 21));
         rebooting = false;
     }
 

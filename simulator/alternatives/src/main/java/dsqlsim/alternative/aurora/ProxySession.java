@@ -119,7 +119,7 @@ final class ProxySession implements Client {
         backendOpen = false;
     }
 
-    private void disconnectClient() {
+    void disconnectClient() {
         close();
         proxy.forget(front);
         proxy.after(proxy.config.proxyDelay, () -> front.client.lost(front));

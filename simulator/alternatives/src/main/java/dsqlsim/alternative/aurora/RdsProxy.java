@@ -8,6 +8,7 @@ import dsqlsim.kernel.Event;
 import dsqlsim.world.Node;
 import dsqlsim.world.World;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -98,6 +99,11 @@ final class RdsProxy implements Gateway {
             }
         }
         world.observer().turnedAway(world.now());
+    }
+
+    /** Ends all client connections, as the end of a blue/green switchover does. */
+    void disconnectClients() {
+        List.copyOf(sessions.values()).forEach(ProxySession::disconnectClient);
     }
 
     /** Forgets a client connection that the proxy has ended. */
