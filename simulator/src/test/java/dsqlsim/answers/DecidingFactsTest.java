@@ -59,6 +59,13 @@ class DecidingFactsTest {
             topology: {architecture: aurora-multi-az}
             workload: [{name: app, arrivals: 10/s, timeout: 2s, transactions: {writes: 1}}]
             """;
+    private static final String LOST_POWER = """
+            duration: 90s
+            topology: {architecture: aurora-multi-az}
+            workload: [{name: app, arrivals: 3/s, timeout: 2s, transactions: {writes: 1}, application: {standby: none}}]
+            faults: [{at: 10s, for: 10s, region-outage: us-east-1}]
+            objectives: {rto: 45s}
+            """;
     private static final String BLOCKED_TABLE = """
             duration: 40s
             topology: {architecture: aurora-multi-az}
@@ -90,6 +97,7 @@ class DecidingFactsTest {
     static final List<Asked> ASKED = List.of(
             new Asked(OMITTED_BEHAVIOUR, "aurora.failover-detect", "10s", "25s", LOST_STANDBY),
             new Asked(OMITTED_BEHAVIOUR, "application.lost-node-time", "20s", "45s", LOST_NODE),
+            new Asked(OMITTED_BEHAVIOUR, "application.start-time", "10s", "40s", LOST_POWER),
             new Asked(OMITTED_BEHAVIOUR, "router.connect-recovery", "3s", "20s", STORM),
             new Asked(
                     OMITTED_BEHAVIOUR,

@@ -212,6 +212,8 @@ public enum RecoveryPhase {
     public boolean isTimedBy(String setting) {
         return switch (setting) {
             case "aurora-global.rebuild-time" -> this == REBUILD || this == RESTORE || this == LAG_LIMIT;
+            case "rds.promotion-time" -> this == ELECT || this == REBUILD;
+            case "application.start-time" -> this == REBUILD;
             case "lifecycle.peer-time" -> this == RESTORE;
             case "journal.catch-up-rate" -> this == REBUILD || this == REPLAY;
             case "aurora.failover-detect" -> this == DETECT || this == SYNC_STANDBY;

@@ -1458,7 +1458,7 @@ aurora.reboot-time:
   inferred: "aurora.restart-time, and as long again for the shutdown; <rds-drills>: 7 s; <aurora-guide>: it depends on the activity"
 
 aurora.restart-grace:
-  note: Time for which Aurora waits for a crashed writer that is restarting on its host, before aurora.failover-detect begins.
+  note: Time for which Aurora waits for a crashed writer that is restarting on its host, before aurora.failover-detect begins. By default, RDS waits for the whole recovery.
   duration: 10s
   ideal: 0ms
   plausible: 0s to 30s
@@ -1618,7 +1618,7 @@ rds.multi-az-instance:
   documented: <rds-guide>, Multi-AZ DB instance deployments
 
 rds.promotion-time:
-  note: Time for the standby of an RDS Multi-AZ instance to recover and accept connections. It grows with the write load. If a scenario sets only aurora.promotion-time, that value applies.
+  note: Time for the standby of an RDS Multi-AZ instance to recover and accept connections. It grows with the write load. A crashed primary needs as long, unless the scenario sets aurora.restart-time. If a scenario sets only aurora.promotion-time, that value applies.
   distribution: lognormal(p50 16s, p99 110s)
   ideal: 0ms
   plausible: 6s to 120s
@@ -1839,6 +1839,12 @@ application.lost-node-time:
   duration: 0s
   plausible: 0s to 90s
   inferred: "the TTL of 60 s in the Elastic Load Balancing user guide, after an assumed 30 s in which DNS detects the loss"
+
+application.start-time:
+  note: Time from the return of power until the application's instances serve again. With 0s it is not simulated, and a limit that the plausible maximum would miss is UNKNOWN.
+  duration: 0s
+  plausible: 0s to 5m
+  inferred: it depends on the application; the maximum allows for a host to boot and for its process to warm up
 
 application.accelerator-delay:
   note: Time that Global Accelerator adds to the health check of a load balancer. No AWS setting changes it, and route53.interval does not apply.

@@ -21,6 +21,8 @@ public final class ApplicationTier {
     /** The setting with the time for which users stay with the load balancer's node in a lost zone. */
     public static final String LOST_NODE_TIME = "application.lost-node-time";
 
+    public static final String START_TIME = "application.start-time";
+
     private final World world;
     private final PendingSteps steps;
 
@@ -34,6 +36,9 @@ public final class ApplicationTier {
 
     /** Null without a hosted workload. */
     private final InstanceGrid grid;
+
+    /** The time that an instance needs to serve after its power has returned; 0 if that is not simulated. */
+    private final long startNanos;
 
     /**
      * Adds the instances and their health checks to a world.
@@ -59,6 +64,7 @@ public final class ApplicationTier {
                 ? settings.nanos(LOST_NODE_TIME)
                 : 0;
         grid = specs.stream().anyMatch(WorkloadSpec::hosted) ? new InstanceGrid(world, lostNode > 0) : null;
+        startNanos = grid != null && settings.overridden(START_TIME) ? settings.nanos(START_TIME) : 0;
         for (WorkloadSpec spec : specs) {
             if (!spec.hosted()) {
                 workloads.add(null);
@@ -113,6 +119,9 @@ public final class ApplicationTier {
 
     /** Must be called whenever a fault has begun or ended. */
     public void faultsChanged() {
+        if (startNanos > 0 && grid.startPoweredHosts(startNanos)) {
+            steps.after(world.timers().start(START_TIME, startNanos), this::faultsChanged);
+        }
         hosted().forEach(HostedWorkload::refresh);
     }
 

@@ -4,6 +4,8 @@ import dsqlsim.architecture.ClientSites.ClientSite;
 import dsqlsim.world.Geography;
 import dsqlsim.world.World;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -21,6 +23,9 @@ final class InstanceGrid {
 
     /** By region of the scenario, the region whose nodes stand for it. A restore into another region exchanges two entries. */
     private final int[] simulated;
+
+    /** The time from which a host serves after its last loss of power; the maximum while it has none. Looked up, never iterated. */
+    private final Map<ClientSite, Long> readyAtNanos = new HashMap<>();
 
     InstanceGrid(World world, boolean withBalancers) {
         this.world = world;
@@ -62,11 +67,24 @@ final class InstanceGrid {
         return users[simulated[region]];
     }
 
-    /** True if the host of a zone runs, and no partition separates it from the users of a region. */
+    /** Notes the hosts without power, and starts those whose power has returned. Returns true if it started any. */
+    boolean startPoweredHosts(long startNanos) {
+        boolean started = false;
+        for (ClientSite host : Arrays.stream(hosts).flatMap(Arrays::stream).toList()) {
+            if (!host.up() && host.lostPower()) {
+                readyAtNanos.put(host, Long.MAX_VALUE);
+            } else if (host.up()) {
+                started |= readyAtNanos.replace(host, Long.MAX_VALUE, world.now() + startNanos);
+            }
+        }
+        return started;
+    }
+
+    /** True if the host of a zone runs and has started, and no partition separates it from the users of a region. */
     boolean isReachable(int region, int zone, int userRegion) {
         ClientSite host = host(region, zone);
         ClientSite user = users(userRegion);
-        return host.up() && world.connects(user, host);
+        return host.up() && readyAtNanos.getOrDefault(host, 0L) <= world.now() && world.connects(user, host);
     }
 
     /** True if a zone has more cut or impaired links to the other zones of its region than some other zone has. */

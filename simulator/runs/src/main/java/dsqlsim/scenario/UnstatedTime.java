@@ -19,6 +19,11 @@ public enum UnstatedTime {
             "users can keep the address of the load balancer's lost node",
             "measure how long they keep it"),
 
+    APPLICATION_START(
+            "application.start-time",
+            "the application's instances need time to start when their power returns",
+            "measure that time"),
+
     STORM_RECOVERY(
             ConnectionLimit.RECOVERY,
             "real DSQL can refuse new connections for minutes after a storm",
@@ -74,6 +79,7 @@ public enum UnstatedTime {
             case LOST_NODE ->
                 scenario.workloads().stream().anyMatch(WorkloadSpec::usesBalancerNodes)
                         && slowCheckSeconds(scenario) < longestSeconds();
+            case APPLICATION_START -> scenario.workloads().stream().anyMatch(WorkloadSpec::hosted);
             case STORM_RECOVERY -> scenario.topology().design().family() == Family.DSQL;
         };
     }

@@ -8,5 +8,5 @@ workload:
     timeout: 2s
     application: {standby: eu-central-1, switch: dns}
     transactions: {reads: 1, writes: 1}
-settings: {application.zonal-shift: 60s}
+settings: {application.zonal-shift: 45s, application.keep-alive: 60s}
 objectives: {infrastructure: {rto: 2m, rpo: 0s}, zone: {rto: 2m, rpo: 0s}, region: {rto: 20m, rpo: 1m}}

@@ -438,6 +438,9 @@ final class RecoveryParts {
 
     /** The steps of the application tier. They overlap those of the database, and get only the time that remains after them. */
     private void application() {
+        traits.timers()
+                .dueIn(end - RULES.lastingNanos(), end + SOON_NANOS, "application.start-time"::equals)
+                .forEach(each -> step(REBUILD, Math.min(end, each.dueNanos())));
         long switched = marks.trafficSwitched();
         step(RecoveryPhase.TRAFFIC_SWITCH, open && switched == end ? NONE : switched);
         step(RecoveryPhase.SCALE_UP, marks.applicationStep(EventTypes.SCALED_UP));

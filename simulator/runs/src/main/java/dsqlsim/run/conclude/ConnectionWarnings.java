@@ -2,6 +2,7 @@ package dsqlsim.run.conclude;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.ledger.AcuRange;
+import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.scenario.OfferedLoad;
@@ -19,10 +20,14 @@ import dsqlsim.workload.RetrySpec;
 import dsqlsim.workload.WorkloadSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Names the connection limits that a run has reached, or that a longer run would reach, and connection behaviour that it omits. */
 record ConnectionWarnings(FinishedRun run) {
     private static final String MAX_AGE = "router.connection-max-age";
+
+    private static final String COMPUTE = "cost.compute-per-statement";
 
     private static final String LATE_LIMIT =
             " Real clusters have accepted more than the documented burst at first, so a miss from a brief storm may not occur.";
@@ -63,7 +68,27 @@ record ConnectionWarnings(FinishedRun run) {
 
     /** Returns the doubts about connection behaviour that the run omits. */
     List<Doubt> doubts() {
-        return run.architecture().family() == Family.DSQL ? closedConnections() : pause(run.stated());
+        return run.architecture().family() == Family.DSQL
+                ? Stream.concat(closedConnections().stream(), unbilledConnections().stream())
+                        .toList()
+                : pause(run.stated());
+    }
+
+    /** AWS publishes no charge for a connection. One report suggests that it can exceed that of a small transaction. */
+    private Optional<Doubt> unbilledConnections() {
+        Scenario stated = run.stated();
+        boolean limited = stated.expectations().stream().anyMatch(each -> each.kind() == MetricKind.COST);
+        return stated.workloads().stream()
+                .filter(each -> limited && each.connections().maxAgeNanos() == 0)
+                .filter(_ -> stated.preset() != Preset.IDEAL
+                        && !stated.settings().remembering().stated(COMPUTE))
+                .findFirst()
+                .map(each -> Doubt.of(
+                                WarningKind.OMITTED_BEHAVIOUR,
+                                each.name()
+                                        + ": real DSQL may bill the new connection of each request, which this run omits",
+                                "measure TotalDPU under this load, and fit " + COMPUTE + " to it")
+                        .about(MetricKind.COST));
     }
 
     /** Returns the burst allowances that run out after the end of the run. */

@@ -1,15 +1,18 @@
 package dsqlsim.run.conclude;
 
 import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.fault.Action;
 import dsqlsim.fault.Disruption;
 import dsqlsim.fault.Outage;
 import dsqlsim.fault.Partition;
+import dsqlsim.fault.Roles;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.FaultWindow;
 import dsqlsim.report.Limit;
+import dsqlsim.report.Outages;
 import dsqlsim.report.RunResult.SystemEvent;
 import dsqlsim.run.play.FinishedRun;
 import dsqlsim.scenario.OfferedLoad;
@@ -26,10 +29,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Finds the faults with a real outage that the run omits. If that outage overlaps the measured one, only the longer of the two counts. */
 record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
     private static final String SNAPSHOT_AGE = "storage.snapshot-age";
+
+    private static final String KEEP_ALIVE = "application.keep-alive";
+
+    /** The quantile of a load balancer's health checks that stands for the slowest ones. */
+    private static final double SLOWEST_CHECK_SHARE = 0.99;
+
+    /** The last failed request of an outage can precede the repair by this much. */
+    private static final double SAME_OUTAGE_SECONDS = 10;
 
     /** A limit that equals the omitted outage is met, however the two figures are rounded. */
     static final double ROUNDING_SECONDS = 1e-6;
@@ -50,6 +63,8 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
                 .distinct()
                 .forEach(each -> doubts.addAll(standbyStall(each)));
         faults.stream().filter(this::losesApplicationZone).forEach(each -> doubts.addAll(cachedBalancer(each)));
+        faults.forEach(each -> doubts.addAll(startingInstances(each)));
+        faults.forEach(each -> doubts.addAll(keptConnections(each)));
         doubts.addAll(exhaustedConnections(faults));
         if (run.architecture().family() == Family.DSQL) {
             List<Double> rebuilt = events.stream()
@@ -59,6 +74,91 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
             faults.forEach(each -> doubts.addAll(olderSnapshot(each, rebuilt)));
         }
         return doubts;
+    }
+
+    /** Users who waited for the return of power also wait for the instances, unless health checks remove their zone first. */
+    private List<Doubt> startingInstances(FaultResult fault) {
+        UnstatedTime time = UnstatedTime.APPLICATION_START;
+        boolean awaited = Stream.concat(
+                        Stream.of(fault.healed()), fault.windows().stream().map(FaultWindow::healed))
+                .anyMatch(each -> each != null && isDownAt(fault, each));
+        if (!awaited || !has(fault, Outage.class::isInstance) || !time.isMissingFrom(run.stated())) {
+            return List.of();
+        }
+        double checked = run.stated()
+                        .settings()
+                        .remembering()
+                        .distribution("application.health-check")
+                        .quantile(SLOWEST_CHECK_SHARE)
+                / 1e9;
+        double further = during(fault, EventTypes.APPLICATION_DOWN).findAny().isPresent()
+                ? time.longestSeconds()
+                : Math.min(
+                        time.longestSeconds(),
+                        losesInstances(fault) ? checked - fault.downtime().seconds() : 0);
+        return longerOutage(fault, time.reason(), time.step(), further);
+    }
+
+    private static boolean isDownAt(FaultResult fault, double at) {
+        return fault.rto().stream()
+                .flatMap(each -> Outages.spans(each).stream())
+                .anyMatch(each -> each.from() < at && each.to() > at - SAME_OUTAGE_SECONDS);
+    }
+
+    /** Returns true if a fault hits one of several zones in which a workload has instances. */
+    private boolean losesInstances(FaultResult fault) {
+        return has(
+                fault,
+                action -> action.targets().stream()
+                        .anyMatch(target -> target.zone() != null
+                                && run.stated().workloads().stream()
+                                        .anyMatch(each -> each.hosted()
+                                                && each.zone() == null
+                                                && target.zone().startsWith(each.region()))));
+    }
+
+    /** The run moves these users at once. Their load balancer still answers, so real connections can stay with it. */
+    private List<Doubt> keptConnections(FaultResult fault) {
+        boolean onlyInstances = has(
+                fault,
+                action -> !action.targets().isEmpty()
+                        && action.targets().stream().allMatch(each -> Roles.APPLICATION.equals(each.role())));
+        double keepAlive = run.stated().settings().remembering().nanos(KEEP_ALIVE) / 1e9;
+        return during(fault, onlyInstances ? EventTypes.TRAFFIC_SWITCH_STARTED : EventTypes.ZONAL_SHIFT)
+                .findFirst()
+                .filter(_ -> fault.downtime().seconds() > 0)
+                .map(moved -> longerOutage(
+                        fault,
+                        "users' open connections can stay with the load balancer that the traffic has left",
+                        "lower the load balancer's client keep-alive, and state it as " + KEEP_ALIVE,
+                        Math.min(keepAlive, end(fault) - moved.at())))
+                .orElse(List.of());
+    }
+
+    private Stream<SystemEvent> during(FaultResult fault, String type) {
+        return events.stream()
+                .filter(each -> each.type().equals(type) && each.at() >= fault.at() && each.at() <= end(fault));
+    }
+
+    private boolean has(FaultResult fault, Predicate<Action> test) {
+        return run.scenario().faults().stream()
+                .anyMatch(each -> each.id().equals(fault.id()) && test.test(each.action()));
+    }
+
+    /** Returns the doubts about an omitted behaviour that can prolong a fault's outage by {@code further} seconds. */
+    private List<Doubt> longerOutage(FaultResult fault, String reason, String step, double further) {
+        if (further <= 0) {
+            return List.of();
+        }
+        Doubt doubt = Doubt.of(
+                        WarningKind.OMITTED_BEHAVIOUR,
+                        "after '" + fault.id() + "', " + reason + ", which this run omits",
+                        step)
+                .aboutFault(fault.id());
+        return List.of(
+                doubt.about(MetricKind.DOWNTIME).within(further),
+                doubt.about(MetricKind.AVAILABILITY)
+                        .within(perSecond(run.stated().workloads()) * further));
     }
 
     /** The real snapshot can be older than the default. Unless its age is stated, a replica also replays only the journal of this run. */
@@ -81,19 +181,12 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
         double began = fault.healed() != null && fault.healed() < awaited.get() ? fault.healed() : fault.at();
         double real = run.stated().topology().newCluster() ? Math.min(most, began) : most;
         double further = (real - Math.min(age, began)) / settings.number("journal.catch-up-rate");
-        if (further <= 0) {
-            return List.of();
-        }
-        Doubt doubt = Doubt.of(
-                        WarningKind.OMITTED_BEHAVIOUR,
-                        "after '" + fault.id() + "', storage with an older snapshot needs up to "
-                                + Figures.duration(further) + " longer to catch up, which this run omits",
-                        "choose a value for " + SNAPSHOT_AGE + ", which AWS does not publish")
-                .aboutFault(fault.id());
-        return List.of(
-                doubt.about(MetricKind.DOWNTIME).within(further),
-                doubt.about(MetricKind.AVAILABILITY)
-                        .within(perSecond(run.stated().workloads()) * further));
+        return longerOutage(
+                fault,
+                "storage with an older snapshot needs up to " + Figures.duration(Math.max(0, further))
+                        + " longer to catch up",
+                "choose a value for " + SNAPSHOT_AGE + ", which AWS does not publish",
+                further);
     }
 
     /** A full server refuses every new connection, also those of requests that need none of the awaited locks. */
@@ -146,22 +239,19 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
     /** A fast health check can remove the zone before an outage shows, or while the database still fails over. */
     private boolean losesApplicationZone(FaultResult fault) {
         return (fault.rto().stream().anyMatch(each -> RecoveryPhase.TRAFFIC_SWITCH.isIn(each.parts()))
-                        || events.stream().anyMatch(each -> removesOwnZone(each, fault)))
-                && run.scenario().faults().stream()
-                        .filter(each -> each.id().equals(fault.id()))
-                        .anyMatch(each -> each.action().disruption() == Disruption.ZONE
-                                && (each.action() instanceof Outage || each.action() instanceof Partition));
+                        || during(fault, EventTypes.ZONE_REMOVED).anyMatch(this::removesOwnZone))
+                && has(
+                        fault,
+                        each -> each.disruption() == Disruption.ZONE
+                                && (each instanceof Outage || each instanceof Partition));
     }
 
-    /** Returns true if, during a fault, a load balancer in a workload's own region stopped using a zone. */
-    private boolean removesOwnZone(SystemEvent event, FaultResult fault) {
-        return event.type().equals(EventTypes.ZONE_REMOVED)
-                && event.at() >= fault.at()
-                && event.at() <= end(fault)
-                && run.stated().workloads().stream()
-                        .filter(WorkloadSpec::usesBalancerNodes)
-                        .anyMatch(each -> each.name().equals(event.subject())
-                                && event.detail().startsWith(each.region()));
+    /** Returns true if the load balancer that stopped using a zone is in its workload's own region. */
+    private boolean removesOwnZone(SystemEvent event) {
+        return run.stated().workloads().stream()
+                .filter(WorkloadSpec::usesBalancerNodes)
+                .anyMatch(each ->
+                        each.name().equals(event.subject()) && event.detail().startsWith(each.region()));
     }
 
     private static double end(FaultResult fault) {

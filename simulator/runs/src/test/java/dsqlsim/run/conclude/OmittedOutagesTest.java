@@ -87,6 +87,67 @@ class OmittedOutagesTest {
                 """.formatted(fault, rto), override)).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            for: 20s, region-outage: us-east-1   | 2m  | seed=1                             | UNKNOWN
+            for: 20s, region-outage: us-east-1   | 6m  | seed=1                             | MET
+            for: 20s, region-outage: us-east-1   | 50s | application.start-time=20s         | MET
+            for: 20s, region-outage: us-east-1   | 50s | application.start-time=40s         | MISSED
+            for: 20s, region-outage: us-east-1   | 50s | workload.app.application=external  | MET
+            for: 20s, crash: {role: application} | 30s | seed=1                             | MET
+            for: 20s, zone-outage: us-east-1c    | 30s | seed=1                             | UNKNOWN
+            for: 20s, zone-outage: us-east-1c    | 70s | seed=1                             | MET
+            for: 20s, zone-outage: us-east-1c    | 30s | application.start-time=40s         | MISSED
+            """)
+    void instancesNeedTimeToStartAfterAPowerLoss(String fault, String rto, String override, Verdict expected)
+            throws InvalidScenario {
+        assertThat(verdict("""
+                dsqlsim: 1
+                duration: 100s
+                repeat: 20
+                topology: {architecture: aurora-multi-az}
+                workload: [{name: app, arrivals: 3/s, timeout: 2s, transactions: {writes: 1}, application: {standby: none}}]
+                faults: [{at: 10s, %s}]
+                objectives: {rto: %s}
+                """.formatted(fault, rto), override)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            crash: {role: application, region: us-east-1}                  | 1h  | UNKNOWN
+            crash: {role: application, region: us-east-1}                  | 30s | MET
+            partition: {between: [[us-east-1c], [us-east-1a]]}             | 1h  | UNKNOWN
+            partition: {between: [[us-east-1c], [us-east-1a]]}             | 30s | MET
+            """)
+    void connectionsCanStayWithALoadBalancerThatStillAnswers(String fault, String keepAlive, Verdict expected)
+            throws InvalidScenario {
+        assertThat(verdict("""
+                dsqlsim: 1
+                duration: 120s
+                repeat: 20
+                topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
+                settings: {application.zonal-shift: 10s, routing.dns-ttl: 10s, route53.interval: 10s}
+                workload:
+                  - {name: app, arrivals: 5/s, timeout: 2s, transactions: {writes: 1}, application: {standby: us-east-2}}
+                faults: [{at: 10s, %s}]
+                objectives: {rto: 100s}
+                """.formatted(fault), "application.keep-alive=" + keepAlive))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"seed=1, UNKNOWN", "cost.compute-per-statement=20ms, MET", "workload.app.connections.max-age=55m, MET"})
+    void aConnectionForEachRequestCanRaiseTheBill(String override, Verdict expected) throws InvalidScenario {
+        assertThat(verdict("""
+                dsqlsim: 1
+                duration: 5s
+                repeat: 20
+                topology: {architecture: dsql-single-region}
+                workload: [{name: app, arrivals: 5/s, transactions: {reads: 1}, connections: {max-age: 0s}}]
+                expect: [cost < 100]
+                """, override)).isEqualTo(expected);
+    }
+
     /** One in six default checks takes over 60 s, so further seeds fail that limit. This seed meets it. */
     @ParameterizedTest
     @CsvSource({"60s, MET", "70s, UNKNOWN", "90s, MET"})

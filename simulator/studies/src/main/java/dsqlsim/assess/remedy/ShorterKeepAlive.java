@@ -9,10 +9,10 @@ import java.util.List;
 
 /** Ends the users' connections sooner, so that they leave an application that answers with errors. */
 final class ShorterKeepAlive implements Remedy {
-    private static final String ID = "application.keep-alive";
+    static final String ID = "application.keep-alive";
 
     /** The shortest duration that an Application Load Balancer accepts. */
-    private static final long SECONDS = 60;
+    static final long SECONDS = 60;
 
     @Override
     public List<SystemChange> propose(Symptom symptom) {

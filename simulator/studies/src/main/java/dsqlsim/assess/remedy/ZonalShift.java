@@ -26,14 +26,21 @@ final class ZonalShift implements Remedy {
                         .anyMatch(
                                 each -> FaultTrait.AFFECTS_LINKS.holdsFor(each) && each.disruption() == Disruption.ZONE)
                 && symptom.system().settings().nanos(ID) > SECONDS * TargetWriter.SECOND;
+        boolean keepsLonger =
+                symptom.system().settings().nanos(ShorterKeepAlive.ID) > ShorterKeepAlive.SECONDS * TargetWriter.SECOND;
+        String keepAlive = ", " + ShorterKeepAlive.ID + ": " + ShorterKeepAlive.SECONDS + "s";
         return applies
                 ? List.of(SystemChange.ofFile(
                                 "Let an alarm of your own shift traffic away from a degraded zone (" + ID + ": "
-                                        + SECONDS + "s)",
+                                        + SECONDS + "s" + (keepsLonger ? keepAlive : "") + ")",
                                 ChangeEffort.PROCESS,
-                                (file, system) -> file.map("settings").put(ID, AssumedValue.of(SECONDS + "s")))
-                        .withCaveat("AWS shifts one zone at a time, and its autoshift starts only when AWS decides."
-                                + " Open connections can stay in the zone for minutes, so measure the time."))
+                                (file, system) -> {
+                                    file.map("settings").put(ID, AssumedValue.of(SECONDS + "s"));
+                                    if (keepsLonger) {
+                                        file.map("settings").put(ShorterKeepAlive.ID, ShorterKeepAlive.SECONDS + "s");
+                                    }
+                                })
+                        .withCaveat("AWS shifts one zone at a time, and its autoshift starts only when AWS decides."))
                 : List.of();
     }
 }

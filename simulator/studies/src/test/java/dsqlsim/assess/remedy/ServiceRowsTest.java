@@ -98,7 +98,7 @@ class ServiceRowsTest {
                 topology: {architecture: aurora-multi-az, regions: [us-east-1]}
                 workload: [{arrivals: 5/s, transactions: {writes: 1}, timeout: 2s, application: {standby: none}}]
                 faults: [{id: cut, at: 15s, partition: {between: [us-east-1a, us-east-1b]}}]
-                objectives: {zone: {rto: 90s}}
+                objectives: {zone: {rto: 135s}}
                 """, FEW_RUNS);
 
         assertThat(verdictWith(new ZonalShift(), symptom(system, "cut"))).isEqualTo(Verdict.MET);
