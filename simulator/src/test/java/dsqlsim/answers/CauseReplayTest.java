@@ -71,15 +71,11 @@ class CauseReplayTest {
                 """.formatted(rate), List.of());
         RunResult result = Runs.run(scenario, scenario.topology().design(), 1, Options.STANDARD);
 
-        String cause = WorstOutage.explained(CauseReplay.test(result, scenario))
-                .orElseThrow()
-                .cause()
-                .orElseThrow();
+        WorstOutage outage =
+                WorstOutage.explained(CauseReplay.test(result, scenario)).orElseThrow();
 
-        assertThat(cause).contains("53400");
-        assertThat(cause.contains("router.connect-rate = " + 4 * rate + "/s"))
-                .as(cause)
-                .isEqualTo(raised);
+        assertThat(outage.cause().orElseThrow()).contains("53400");
+        assertThat(OutageCause.waitOf(outage.time()).replays()).hasSize(raised ? 1 : 0);
     }
 
     @ParameterizedTest
