@@ -57,6 +57,11 @@ public record Rate(String name, boolean isUpperLimit, double target, long hits, 
         return new Rate(name, isUpperLimit, target, hits + other.hits, trials + other.trials);
     }
 
+    /** Returns true if at least one trial counts against the target. */
+    boolean hasAdverseTrial() {
+        return isUpperLimit ? hits > 0 : hits < trials;
+    }
+
     boolean missesTarget() {
         return isUpperLimit ? lowerBound() > target : upperBound() < target;
     }

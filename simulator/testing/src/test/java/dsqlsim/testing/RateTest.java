@@ -29,4 +29,12 @@ class RateTest {
         assertThatThrownBy(() -> Rate.atLeast(0.95, "verdicts", 180, 200))
                 .hasMessageContaining("target: at least 95.0 %");
     }
+
+    @Test
+    void oneMissCountsAgainstEitherKindOfTarget() {
+        assertThat(new Rate("misses", true, 0.5, 1, 9).hasAdverseTrial()).isTrue();
+        assertThat(new Rate("misses", true, 0.5, 0, 9).hasAdverseTrial()).isFalse();
+        assertThat(new Rate("passes", false, 0.5, 8, 9).hasAdverseTrial()).isTrue();
+        assertThat(new Rate("passes", false, 0.5, 9, 9).hasAdverseTrial()).isFalse();
+    }
 }

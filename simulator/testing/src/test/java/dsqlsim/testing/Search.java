@@ -150,6 +150,10 @@ public final class Search {
         } else {
             workers.release(property.module(), worker);
             deleteInputs(caseFolder);
+            outcome.rates().stream()
+                    .filter(Rate::hasAdverseTrial)
+                    .forEach(rate -> notes.add("Counts against '%s' (%d of %d): %s\n"
+                            .formatted(rate.name(), rate.hits(), rate.trials(), property.command(seed))));
         }
     }
 
