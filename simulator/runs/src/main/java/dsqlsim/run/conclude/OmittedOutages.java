@@ -99,10 +99,15 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
         return longerOutage(fault, time.reason(), time.step(), further);
     }
 
-    private static boolean isDownAt(FaultResult fault, double at) {
+    /** Returns true if users waited for a repair. An outage that a traffic switch ended just before it does not count. */
+    private boolean isDownAt(FaultResult fault, double at) {
+        double early =
+                during(fault, EventTypes.TRAFFIC_SWITCH_STARTED).findAny().isPresent()
+                        ? SAME_TIME_SECONDS
+                        : SAME_OUTAGE_SECONDS;
         return fault.rto().stream()
                 .flatMap(each -> Outages.spans(each).stream())
-                .anyMatch(each -> each.from() < at && each.to() > at - SAME_OUTAGE_SECONDS);
+                .anyMatch(each -> each.from() < at && each.to() > at - early);
     }
 
     /** Returns true if a fault hits one of several zones in which a workload has instances. */

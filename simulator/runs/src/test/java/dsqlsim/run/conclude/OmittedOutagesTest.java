@@ -112,6 +112,22 @@ class OmittedOutagesTest {
                 """.formatted(fault, rto), override)).isEqualTo(expected);
     }
 
+    /** The users have moved after 25 s. */
+    @ParameterizedTest
+    @CsvSource({"20s, UNKNOWN", "30s, MET"})
+    void usersWhoHaveMovedWaitForNoInstance(String lasts, Verdict expected) throws InvalidScenario {
+        assertThat(verdict("""
+                dsqlsim: 1
+                duration: 80s
+                repeat: 20
+                topology: {architecture: active-active-lww, regions: [us-east-1, us-east-2]}
+                settings: {application.health-check: 10s, application.accelerator-delay: 15s}
+                workload: [{arrivals: 3/s, transactions: {reads: 1}, application: {standby: us-east-2, switch: accelerator}}]
+                faults: [{at: 10s, for: %s, region-outage: us-east-1}]
+                objectives: {rto: 1m}
+                """.formatted(lasts), "seed=1")).isEqualTo(expected);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             crash: {role: application, region: us-east-1}                  | 1h  | UNKNOWN
