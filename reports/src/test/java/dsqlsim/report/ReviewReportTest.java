@@ -427,13 +427,14 @@ class ReviewReportTest {
         // The longest downtime, 120 s, takes 88 % of the track.
         assertThat(marks(page, "part p0")).containsExactly("0.0;11.0", "0.0;22.0");
         assertThat(marks(page, "part p1")).containsExactly("11.0;29.3", "22.0;18.3");
-        assertThat(marks(page, "part p7")).containsExactly("40.3;47.7");
+        assertThat(marks(page, "part p7")).isEmpty();
+        assertThat(marks(page, "whisker")).containsExactly("40.3;47.7");
         assertThat(marks(page, "limit")).containsExactly("44.0", "44.0");
         assertThat(marks(page, "database")).containsExactly("22.0");
         assertThat(plain(page))
                 .containsSubsequence(
                         "RTO objective 60 s",
-                        "FAIL 2 min detection 15 s DNS update 40 s longer in another run 65 s",
+                        "FAIL 2 min detection 15 s DNS update 40 s the longest run; these phases are of a run with 55 s",
                         "PASS 55 s detection 30 s DNS update 25 s database back in 30 s");
         assertThat(formats(review(today, cheap)).subList(1, 3))
                 .allSatisfy(each -> assertThat(each).containsSubsequence("Downtime by phase", "15 s detection"));

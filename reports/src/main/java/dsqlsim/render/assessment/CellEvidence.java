@@ -73,7 +73,10 @@ record CellEvidence(List<ReviewColumn> columns) {
         List<String> phases =
                 DowntimePhase.of(cell).stream().map(DowntimePhase::text).toList();
         if (!phases.isEmpty()) {
-            sentences.add("Phases: " + String.join(" + ", phases) + ".");
+            sentences.add("Phases: " + String.join(" + ", phases)
+                    + DowntimePhase.shorterRun(cell)
+                            .map(each -> " (" + each + ")")
+                            .orElse("") + ".");
         }
         return sentences;
     }

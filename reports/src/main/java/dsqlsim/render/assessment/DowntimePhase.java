@@ -5,6 +5,7 @@ import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.vocabulary.RecoveryPhase;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One part of the downtime that a cell of a review shows.
@@ -15,7 +16,7 @@ record DowntimePhase(String id, String label, double seconds) {
     /** A phase with a smaller share of its downtime is too narrow for a bar. */
     private static final double VISIBLE_SHARE = 0.01;
 
-    /** Returns the visible phases in their order, and then the rest of the downtime. A downtime without an end has none. */
+    /** Returns the visible phases in their order, and then the rest of their run's downtime. A downtime without an end has none. */
     static List<DowntimePhase> of(MatrixCell cell) {
         FailureEffect effect = AssessmentWords.shown(cell);
         List<DowntimePhase> phases = new ArrayList<>();
@@ -30,10 +31,19 @@ record DowntimePhase(String id, String label, double seconds) {
         double namedSeconds =
                 phases.stream().mapToDouble(DowntimePhase::seconds).sum();
         phases.add(new DowntimePhase(null, "other phases", ownSeconds - namedSeconds));
-        // The run that decides a verdict need not be the longest one. A result has no phases of any other run.
-        phases.add(new DowntimePhase(null, "longer in another run", worstSeconds - ownSeconds));
         phases.removeIf(each -> each.seconds <= visibleSeconds);
         return phases;
+    }
+
+    /** Returns a remark if the phases belong to a shorter run than the longest one. A result has no phases of other runs. */
+    static Optional<String> shorterRun(MatrixCell cell) {
+        FailureEffect effect = AssessmentWords.shown(cell);
+        return Optional.ofNullable(effect)
+                .filter(each -> !of(cell).isEmpty()
+                        && each.downtime().seconds()
+                                < (1 - VISIBLE_SHARE)
+                                        * AssessmentWords.worst(each).seconds())
+                .map(each -> "these phases are of a run with " + AssessmentWords.text(each.downtime()));
     }
 
     String text() {

@@ -175,6 +175,10 @@ final class PhasePictures {
             seconds = downtime.seconds();
             marks.append(BarChart.span("part p" + COLOURS, 0, place(seconds)));
         }
+        if (DowntimePhase.shorterRun(cell).isPresent()) {
+            marks.append(BarChart.span("whisker", place(seconds), place(downtime.seconds())));
+            seconds = downtime.seconds();
+        }
         if (hasDowntime(cell) && !downtime.is(ExtentKind.MEASURED)) {
             marks.append(BarChart.span("open", place(seconds), 1));
         }
@@ -189,6 +193,7 @@ final class PhasePictures {
         List<DowntimePhase> phases = DowntimePhase.of(cell);
         StringBuilder key = new StringBuilder();
         phases.forEach(each -> key.append(entry(style(each), each.text())));
+        DowntimePhase.shorterRun(cell).ifPresent(each -> key.append(entry("whisker", "the longest run; " + each)));
         if (phases.isEmpty()) {
             String cause = column.findings(cell).stream()
                     .filter(each -> each.objective().equals("rto"))

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The one table of a review. It has a column for each design, a row for each failure, and then the figures of the whole design. */
 final class ReviewTable {
@@ -67,7 +68,8 @@ final class ReviewTable {
                 .map(row -> new DesignRow(new ReportText(row), column -> {
                     List<String> phases = column.cell(row).map(DowntimePhase::of).orElse(List.of()).stream()
                             .map(each -> AssessmentWords.time(each.seconds()) + " " + each.label())
-                            .toList();
+                            .collect(Collectors.toCollection(ArrayList::new));
+                    column.cell(row).flatMap(DowntimePhase::shorterRun).ifPresent(each -> phases.add("(" + each + ")"));
                     return entries(phases.isEmpty() ? List.of(Figures.NONE) : phases, oneLine);
                 }))
                 .toList();

@@ -13,6 +13,12 @@ public final class Availability {
         return byTime ? Series.AVAILABILITY_TIME : Series.AVAILABILITY;
     }
 
+    /** Returns the title of its chart, which can lie below the share of all requests that succeeded. */
+    public static String chartTitle(Timeline timeline) {
+        return title(timeline)
+                + (series(timeline).equals(Series.AVAILABILITY_TIME) ? ": the worse of reads and writes" : "");
+    }
+
     /** The title of that series. */
     public static String title(Timeline timeline) {
         return series(timeline).equals(Series.AVAILABILITY_TIME) ? "Availability by time" : "Success after retries";

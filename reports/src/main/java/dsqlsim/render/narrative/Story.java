@@ -8,7 +8,6 @@ import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryPoint;
 import dsqlsim.report.FaultResult.RecoveryTime;
-import dsqlsim.report.FaultResult.Slower;
 import dsqlsim.report.MistakeResult;
 import dsqlsim.report.Outages;
 import dsqlsim.report.RpoExposure;
@@ -224,14 +223,6 @@ public final class Story {
     /** True if service returned, but a degradation lasted until the run ended. */
     public static boolean isStillDegraded(RecoveryTime time) {
         return time.seconds() == null && ServiceReturn.of(time).after() != null;
-    }
-
-    /** Formats the latency of successful operations before and during a fault: {@code 2.8 ms / 39 ms}. */
-    public static String slower(RecoveryTime time) {
-        Slower slower = time.slower();
-        return slower.since() == null
-                ? Figures.duration(slower.before()) + " / " + Figures.NONE
-                : Figures.duration(slower.before()) + " / " + Figures.duration(slower.since());
     }
 
     /** The measured value of an expectation; with replications, that of the worst run. */

@@ -15,7 +15,6 @@ public final class VerdictWords {
     /** The definitions on a run's page by the heads of columns that they define. */
     private static final Map<String, String> DEFINITIONS = Map.ofEntries(
             Map.entry("RTO", "rto"),
-            Map.entry("p95 before / during", "slower"),
             Map.entry("offered", "transaction"),
             Map.entry("success after retries", "success"),
             Map.entry("availability", "availability"),

@@ -78,7 +78,7 @@ public final class ChartData {
         List<PageChart> charts = new ArrayList<>(List.of(
                 new PageChart("throughput", "Requests per second", "transaction", true),
                 new PageChart("abort-rate", "Abort rate", "abort-rate", hasAborts(timeline)),
-                new PageChart("availability", Availability.title(timeline), "availability", unavailable),
+                new PageChart("availability", Availability.chartTitle(timeline), "availability", unavailable),
                 new PageChart("latency", "Transaction" + LATENCY, "latency", timed),
                 new PageChart("heat", "Latency distribution: a stronger colour means more", "latency", false),
                 new PageChart("lanes", "Shard leaders by region", "gap", false),

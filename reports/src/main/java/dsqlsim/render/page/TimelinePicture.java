@@ -191,7 +191,7 @@ public final class TimelinePicture {
 
     private void availability() {
         Scale scale = Scale.linear(1);
-        frame(Availability.title(timeline), scale, "share");
+        frame(Availability.chartTitle(timeline), scale, "share");
         workloadNames();
         int colour = 0;
         for (String workload : coarse.workloads()) {

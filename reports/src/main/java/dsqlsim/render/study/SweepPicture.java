@@ -236,6 +236,13 @@ final class SweepPicture {
         }
         svg.text("axis", "middle", (LEFT + right) / 2, BOTTOM + 42, path);
         List<LabelBox> labels = new ArrayList<>();
+        for (Point point : sweep.points()) {
+            PointMark mark = marks.apply(point);
+            if (mark != null) {
+                double x = x(Math.max(0, values.indexOf(point.values().get(path))), right);
+                labels.add(new LabelBox(x, y(mark.value, scale) + 4, 6));
+            }
+        }
         int line = 0;
         for (List<Point> points : lines().values()) {
             List<@Nullable PointMark> own = points.stream().map(marks).toList();
@@ -282,7 +289,7 @@ final class SweepPicture {
 
     private record LabelBox(double x, double y, double half) {}
 
-    /** Writes a figure, unless it would cover an earlier one. */
+    /** Writes a figure, unless it would cover a point or an earlier figure. */
     private static void label(Svg svg, String text, double x, double y, double width, List<LabelBox> earlier) {
         double half = 3.5 * text.length();
         LabelBox box = new LabelBox(Math.min(x, width - half), y, half);

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The section of a run's report that says which transaction aborts, on which row, and because of which other. */
 public final class ContentionReport {
@@ -144,6 +145,14 @@ public final class ContentionReport {
         }
         List<ReportBlock> rows =
                 new ArrayList<>(List.of(rows(first(hot, ROWS_ON_PAGE)).only(DETAIL)));
+        if (!hot.isEmpty()) {
+            RowAborts top = hot.getFirst();
+            String key = top.key().stream().map(String::valueOf).collect(Collectors.joining(", "));
+            rows.add(new ReportText(
+                            Tone.SOFT,
+                            label(top) + " is the row with the key " + key + " in the table " + top.table() + ".")
+                    .only(DETAIL));
+        }
         if (prominent) {
             rows.add(rows(hot).only(Importance.BRIEF));
         }

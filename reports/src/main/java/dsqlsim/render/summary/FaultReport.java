@@ -199,8 +199,6 @@ public final class FaultReport {
                         time -> repeats(time, times) || PhaseFigures.total(time) == 0
                                 ? ""
                                 : PhaseFigures.bar(time, longest))
-                .figure("p95 before / during", Story::slower)
-                .only(FULL)
                 .table("RTO by client region")
                 .asRecords();
     }

@@ -66,12 +66,15 @@ public final class StateReport {
     private static Optional<ReportText> advice(SettledState state, int runs) {
         return rated(state)
                 .filter(each -> state.status().isSteady() && hasAborts(each))
-                .map(each -> runs * Math.max(shortfall(each.before()), shortfall(each.after())))
-                .filter(needed -> needed > runs)
-                .map(needed -> new ReportText(
-                        Tone.SOFT,
-                        "An abort rate rests on few aborts. To narrow its interval, use --repeat "
-                                + 5 * (long) Math.ceil(needed / 5) + "."));
+                .flatMap(each -> {
+                    boolean before = shortfall(each.before()) >= shortfall(each.after());
+                    double needed = runs * shortfall(before ? each.before() : each.after());
+                    String text = "The abort rate of " + each.workload()
+                            + (before ? " before the fault" : " once service has settled")
+                            + " rests on few aborts. To narrow its interval, use --repeat "
+                            + 5 * (long) Math.ceil(needed / 5) + ".";
+                    return Optional.of(new ReportText(Tone.SOFT, text)).filter(_ -> needed > runs);
+                });
     }
 
     /** Returns the factor by which the sample of a state must grow; 0 if its interval is usable. */

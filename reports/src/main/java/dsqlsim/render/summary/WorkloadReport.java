@@ -23,6 +23,9 @@ import java.util.function.Function;
 
 /** The section on workloads of a run's report. */
 public final class WorkloadReport {
+    /** The operations that the table of periods has. */
+    private static final List<String> BY_PERIOD = List.of("commit", "transaction");
+
     private final RunResult result;
     private final List<PhaseOfWorkload> phases;
 
@@ -67,7 +70,7 @@ public final class WorkloadReport {
                 .count("offered", each -> each.transactions().offered())
                 .count("failed", each -> each.transactions().gaveUp())
                 .share("abort rate", WorkloadResult::abortRate);
-        for (String operation : List.of("commit", "transaction")) {
+        for (String operation : BY_PERIOD) {
             Function<WorkloadResult, LatencyStats> stats =
                     each -> each.latency().getOrDefault(operation, LatencyStats.NONE);
             table.duration(operation + " p50", stats.andThen(LatencyStats::p50))
@@ -117,19 +120,25 @@ public final class WorkloadReport {
                 .only(FULL);
     }
 
-    /** The latencies of a workload by operation, and where there were faults by phase. */
+    /** Divides each operation by phase, unless the table of periods divides it. A phase has other bounds than a period. */
     private List<OperationLatency> of(WorkloadResult workload) {
         if (result.faults().isEmpty() || phases.isEmpty()) {
             return all(workload.latency());
         }
-        return workload.latency().keySet().stream()
-                .flatMap(operation -> phases.stream()
-                        .filter(each -> each.workload.name().equals(workload.name())
-                                && each.workload.latency().containsKey(operation))
-                        .map(each -> new OperationLatency(
-                                operation + " " + VerdictWords.phase(each.phase.name()),
-                                each.workload.latency().get(operation))))
-                .toList();
+        List<OperationLatency> rows = new ArrayList<>();
+        workload.latency().forEach((operation, whole) -> {
+            if (BY_PERIOD.contains(operation) && !workload.intervals().isEmpty()) {
+                rows.add(new OperationLatency(operation + " in the whole run", whole));
+                return;
+            }
+            phases.stream()
+                    .filter(each -> each.workload.name().equals(workload.name())
+                            && each.workload.latency().containsKey(operation))
+                    .forEach(each -> rows.add(new OperationLatency(
+                            operation + " " + VerdictWords.phase(each.phase.name()),
+                            each.workload.latency().get(operation))));
+        });
+        return rows;
     }
 
     private static List<OperationLatency> all(Map<String, LatencyStats> latencies) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One limit over several runs.
  *
- * @param limit the limit, with its worst verdict
+ * @param limit the limit, with its worst verdict and without a value
  * @param extent the worst downtime of an RTO's fault, or the most data at risk of an RPO's fault; left out for other limits, and if the
  *     fault never began
  */
@@ -24,7 +24,7 @@ public record JudgedLimit(
     static JudgedLimit of(LimitResult limit, List<FaultResult> faults) {
         LimitForm kind = limit.limit().kind();
         return new JudgedLimit(
-                limit,
+                limit.with(limit.verdict(), null),
                 faults.stream()
                         .filter(each -> (kind == LimitForm.RTO || kind == LimitForm.RPO)
                                 && each.id().equals(limit.limit().subject()))
