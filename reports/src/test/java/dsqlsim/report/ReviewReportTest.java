@@ -101,7 +101,7 @@ class ReviewReportTest {
             TransactionToll toll = new TransactionToll(10L, 0L, inDoubt, duplicates);
             ServiceRecovery both = database == null ? null : new ServiceRecovery(List.of(), 55.0, database, null, null);
             EffectDetail detail = new EffectDetail(
-                    false, both, null, toll, null, null, false, extremes, null, null, settled, null, null);
+                    false, both, null, toll, null, null, false, extremes, null, null, settled, null, null, null, null);
             FailureEffect effect = new FailureEffect(
                     55.0, 55.0, null, 200, 0.0, parts, null, new ServiceCurve(0, 1, List.of(1.0)), detail);
             MatrixCell cell = new MatrixCell(
@@ -149,7 +149,7 @@ class ReviewReportTest {
                     instances,
                     keys,
                     priceRegion,
-                    leastCost);
+                    leastCost, null);
             return new AssessmentResult(
                     AssessmentResult.FORMAT,
                     new ScenarioSource("ledger", null, "0", name + ".yaml"),
@@ -313,7 +313,7 @@ class ReviewReportTest {
 
     private static MatrixCell regionLost(Verdict verdict, boolean recovers, double lossSeconds) {
         EffectDetail detail =
-                new EffectDetail(!recovers, null, null, null, null, null, false, null, null, null, null, null, null);
+                new EffectDetail(!recovers, null, null, null, null, null, false, null, null, null, null, null, null, null, null);
         Double rto = recovers ? (Double) 50.0 : null;
         FailureEffect effect = new FailureEffect(
                 rto, rto, null, 200, lossSeconds, Map.of(), null, new ServiceCurve(0, 1, List.of(1.0)), detail);

@@ -257,7 +257,7 @@ public final class AssessmentWords {
     /** Returns the objective of a cell: {@code RTO 60 s, RPO 0 s}. */
     static Optional<String> objective(List<StatedObjective> objectives, MatrixCell cell) {
         return StatedObjective.covering(objectives, cell.disruption(), cell.failure())
-                .map(each -> limits(each.rto(), each.rpo()))
+                .map(each -> units(each.text()))
                 .filter(each -> !each.isEmpty());
     }
 

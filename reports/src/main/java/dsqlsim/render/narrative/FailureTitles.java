@@ -50,7 +50,7 @@ public final class FailureTitles {
     /** Objectives as a sentence: {@code Objectives: RTO 60 s, RPO 0 s.} */
     public static String objectives(List<StatedObjective> stated) {
         return stated.stream()
-                .map(each -> Words.limits(each.rto(), each.rpo())
+                .map(each -> each.text()
                         + (each.failure() != null
                                 ? " for '" + each.failure() + "'"
                                 : stated.size() > 1 ? " for " + each.disruption() + " faults" : ""))

@@ -79,6 +79,10 @@ final class MissCauses {
         if (design.detail() != null && design.detail().rpoVerdict() == Verdict.MISSED && !design.allUnavailable()) {
             sentences.addAll(loss(design));
         }
+        design.findingsOrNone()
+                .missed()
+                .forEach((region, limits) -> limits.forEach(each -> sentences.add(
+                        (region.isEmpty() ? "Missed " : "With " + region + " failed, missed ") + each.text() + ".")));
         List<String> others = new ArrayList<>(VerdictReasons.uncovered(result));
         if (sentences.isEmpty() && others.isEmpty()) {
             comparison.runsOf(design).forEach(each -> others.addAll(VerdictReasons.ofRow(each)));

@@ -292,6 +292,7 @@ public record AssessmentResult(
      * @param furtherKeys the stated keys of the system that no other field holds; left out up to 0.12.0
      * @param priceRegion the region whose list price applies to the largest item of the cost; left out if the file states that price, and up to 0.12.0
      * @param leastCost the cost with the cheapest instances that carry the load; left out unless the file states no size, and that cost is lower
+     * @param cases a cell for each target of each row, with only that target's figures; left out up to 0.14.0
      */
     @JsonPropertyOrder({
         "name",
@@ -313,7 +314,8 @@ public record AssessmentResult(
         "billed-instances",
         "further-keys",
         "price-region",
-        "least-cost"
+        "least-cost",
+"cases"
     })
     public record AssessedArchitecture(
             @JsonProperty(required = true) String name,
@@ -352,7 +354,8 @@ public record AssessmentResult(
             String priceRegion,
 
             @JsonProperty("least-cost") @JsonInclude(JsonInclude.Include.NON_NULL)
-            Double leastCost) {
+            Double leastCost,
+@JsonInclude(JsonInclude.Include.NON_EMPTY) List<MatrixCell> cases) {
         public AssessedArchitecture {
             regions = Frozen.list(regions);
             changes = Frozen.list(changes);
@@ -363,6 +366,7 @@ public record AssessmentResult(
             inputs = Frozen.list(inputs);
             failureRates = Frozen.list(failureRates);
             furtherKeys = Frozen.list(furtherKeys);
+            cases = Frozen.list(cases);
         }
 
         /** Returns the monthly cost, from the cheapest size to the simulated one. */
@@ -397,7 +401,7 @@ public record AssessmentResult(
                     billedInstances,
                     furtherKeys,
                     priceRegion,
-                    leastCost);
+                    leastCost, cases);
         }
     }
 
@@ -590,7 +594,8 @@ public record AssessmentResult(
             return verdict == null && staysDown();
         }
 
-        private MatrixCell missed() {
+        /** Returns this cell as a miss. */
+        public MatrixCell missed() {
             return new MatrixCell(
                     failure,
                     architecture,

@@ -1,4 +1,6 @@
 package dsqlsim.report;
+import java.util.List;
+import java.util.Map;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -13,6 +15,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * @param dataLoss the most data at risk with its kind; null in older files
  * @param settled the state before and after the fault; null (and left out) without a fault
  * @param run the run that the report shows; null up to 0.9.0.
+ * @param missed the worst figure of each limit on aborts or latency that is missed, by the failed region. That key is empty if the
+ *     faults name no region. Left out without a miss.
  */
 public record CaseFindings(
         @JsonInclude(JsonInclude.Include.NON_NULL) RpoExposure exposure,
@@ -26,8 +30,14 @@ public record CaseFindings(
         @JsonInclude(JsonInclude.Include.NON_NULL) SettledState settled,
 
         @JsonProperty("worst-run") @JsonInclude(JsonInclude.Include.NON_NULL)
-        RunAccount run) {
+        RunAccount run,
+@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<MissedLimit>> missed) {
+
+ public CaseFindings {
+ missed = Frozen.map(missed);
+ }
+
 
     /** The findings of an architecture that has none. */
-    public static final CaseFindings NONE = new CaseFindings(null, null, null, null, null, null, null);
+    public static final CaseFindings NONE = new CaseFindings(null, null, null, null, null, null, null, null);
 }

@@ -1,4 +1,6 @@
 package dsqlsim.report;
+import dsqlsim.report.OutageEvidence.DecidingWait;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -25,6 +27,8 @@ import java.util.Map;
  * @param workloads the downtime of each workload, if there are several. A cell has the longest of its runs, apart from a rare miss.
  * @param missed the limits that are missed. A cell has the worst figure of each in the runs of its failing targets. Left out up to
  *     0.14.0.
+ * @param states each workload's latency and aborts before and after the failure of one target; left out of a single run, and up to 0.14.0
+ * @param waitedFor the wait that decided the longest outage of the shown run; left out without one, and up to 0.14.0
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EffectDetail(
@@ -43,17 +47,26 @@ public record EffectDetail(
         @JsonProperty("data-loss") Extent dataLoss,
         SettledState settled,
         Map<String, Extent> workloads,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MissedLimit> missed) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MissedLimit> missed,
+@JsonInclude(JsonInclude.Include.NON_EMPTY) List<PooledState> states,
+@JsonProperty("waited-for") DecidingWait waitedFor) {
     /** The reason why the loss of a workload's own region is unknown although the database passes. */
     public static final String UNPLACED = "the file does not say where the application runs";
 
     /** The detail of an older result. */
     public static final EffectDetail NONE =
-            new EffectDetail(false, null, null, null, null, null, false, null, null, null, null, null, null);
+            new EffectDetail(false, null, null, null, null, null, false, null, null, null, null, null, null, null, null);
 
     public EffectDetail {
         workloads = workloads == null ? null : Frozen.map(workloads);
         missed = Frozen.list(missed);
+        states = Frozen.list(states);
+    }
+
+    /** Returns this detail with the pooled states of its target, and with the limits that they miss. */
+    public EffectDetail withStates(List<PooledState> pooled, List<MissedLimit> ofStates) {
+        return new EffectDetail(permanent, application, failback, transactions, scale, abortRate, afterMistake, extremes, downtime, dataLoss, settled, workloads,
+            MissedLimit.worst(Stream.concat(missed.stream(), ofStates.stream()).toList()), pooled, waitedFor);
     }
 
     /** Returns this detail with another data loss. */
@@ -71,7 +84,7 @@ public record EffectDetail(
                 other,
                 settled,
                 workloads,
-                missed);
+                missed, states, waitedFor);
     }
 
     /** Returns this detail without the figures of other runs. */
@@ -89,7 +102,7 @@ public record EffectDetail(
                 dataLoss,
                 settled,
                 workloads,
-                missed);
+                missed, states, waitedFor);
     }
 
     /**

@@ -1,4 +1,7 @@
 package dsqlsim.report;
+import dsqlsim.vocabulary.MetricPeriod;
+import dsqlsim.vocabulary.MetricKind;
+import dsqlsim.vocabulary.MetricKey;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -19,10 +22,10 @@ public record MissedLimit(
         @JsonProperty(required = true) LimitResult limit,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double value) {
 
-    /** Returns the limits that a run misses. {@code scale} is the number of real transactions per simulated one. */
+    /** Returns the limits that one run can miss by itself. {@code scale} is the number of real transactions per simulated one. */
     public static List<MissedLimit> in(RunResult result, double scale) {
         return result.limits().stream()
-                .filter(each -> each.verdict() == Verdict.MISSED)
+                .filter(each -> each.verdict() == Verdict.MISSED && !each.objective())
                 .map(limit -> new MissedLimit(
                         limit,
                         result.expectations().stream()
@@ -40,7 +43,7 @@ public record MissedLimit(
     public static List<MissedLimit> worst(List<MissedLimit> all) {
         Map<String, MissedLimit> worst = new LinkedHashMap<>();
         all.forEach(each -> worst.merge(
-                each.name() + each.bound(), each, (one, other) -> other.excess() > one.excess() ? other : one));
+                nameOf(each.limit) + each.bound(), each, (one, other) -> other.excess() > one.excess() ? other : one));
         return List.copyOf(worst.values());
     }
 
@@ -50,10 +53,16 @@ public record MissedLimit(
 
     /** Returns the figure with its limit, such as {@code duplicates: 2, limit 0}. */
     public String text() {
-        return name() + ": " + Figures.value(value, limit.unit()) + ", limit " + bound();
+        return nameOf(limit) + ": " + Figures.value(value, limit.unit()) + ", limit " + bound();
     }
 
-    private String name() {
+    /** Returns the figure that a limit judges, such as {@code p99 of 'paris'}. */
+    public static String nameOf(LimitResult limit) {
+        if (limit.objective()) {
+            return (MetricKey.hasKind(limit.metric(), MetricKind.ABORTS) ? "aborts" : "p99") + " of '"
+                    + limit.scope().getFirst() + "'"
+                    + (MetricPeriod.parse(limit.period()).fault() == null ? " in normal operation" : "");
+        }
         return limit.metric() + (limit.scope().isEmpty() ? "" : "(" + String.join(", ", limit.scope()) + ")");
     }
 

@@ -181,9 +181,15 @@ public final class VerdictRules {
                 : worst(worst(faults, VerdictRules::rtoVerdict), worst(faults, VerdictRules::rpoVerdict));
     }
 
-    /** Does the same for a result, together with the objectives of the faults that its first run never injected. */
+    /** Does the same for a result, together with aborts, latency and the objectives of the faults that its first run never injected. */
     public static Verdict objectives(RunResult result) {
-        return worst(objectives(result.faults(), result.workloads()), ofAbsentFaults(result.limits(), result.faults()));
+        Verdict ofStates = worst(result.limits().stream()
+                .filter(LimitResult::objective)
+                .map(LimitResult::verdict)
+                .toList());
+        return worst(
+                worst(objectives(result.faults(), result.workloads()), ofStates),
+                ofAbsentFaults(result.limits(), result.faults()));
     }
 
     /** By the id of each fault that a run never injected, the verdicts on its objective. */

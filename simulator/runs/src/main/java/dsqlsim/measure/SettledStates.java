@@ -1,4 +1,5 @@
 package dsqlsim.measure;
+import dsqlsim.measure.counts.StateSample;
 
 import dsqlsim.collect.TimedList;
 import dsqlsim.measure.counts.FaultWindows.Injection;
@@ -129,6 +130,22 @@ public final class SettledStates {
             return "the fault was not injected, or responds to another";
         }
         return ofObjective && found.status.isSteady() ? "" : found.status.reason();
+    }
+
+    /** Returns each workload's requests in normal operation, and in each state that an objective can judge. */
+    List<StateSample> samples() {
+        List<StateSample> all = new ArrayList<>();
+        for (int fault = -1; fault < recorder.plan.faults().size(); fault++) {
+            Selection found =
+                    fault < 0 ? new Selection(SettledStatus.SETTLED, before()) : select(fault, SelectionUse.OBJECTIVE);
+            if (found != null && found.status.isSteady()) {
+                String id = fault < 0 ? null : recorder.plan.faults().get(fault).id();
+                for (int w : workloads) {
+                    all.add(sum(found.slices, w).sample(recorder.plan.workloads().get(w).name(), id));
+                }
+            }
+        }
+        return all;
     }
 
     /** Returns the state around a fault; null for a response. {@code pools} gives each workload's simulated pool, or null. */

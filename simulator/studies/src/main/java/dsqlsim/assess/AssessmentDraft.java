@@ -1,4 +1,5 @@
 package dsqlsim.assess;
+import java.util.stream.Stream;
 
 import dsqlsim.assess.advice.RemedyCombination.ChangeSet;
 import dsqlsim.assess.advice.RemedyTrial;
@@ -127,7 +128,31 @@ final class AssessmentDraft {
                         system.portEdits(),
                         cells.stream()
                                 .filter(each -> each.architecture().equals(name))
-                                .toList()));
+                                .toList(),
+                        rows.stream().flatMap(this::cases).toList()));
+    }
+
+    /** Returns a cell for each target of a row. A target that had one run because another had failed is only screened. */
+    private Stream<MatrixCell> cases(RowTrial row) {
+        String architecture = row.worst().system().architecture().name();
+        MatrixCell whole = cells.stream()
+                .filter(each -> each.architecture().equals(architecture)
+                        && each.failure().equals(row.worst().row().name()))
+                .findFirst()
+                .orElseThrow();
+        return row.cases(trials).stream().map(each -> {
+            String label = each.worst().target().label();
+            String name = architecture + "-" + whole.failure() + "-" + label.replace(' ', '-');
+            MatrixCell cell = new ColumnRecords(trials)
+                    .cell(each, trial -> !trial.equals(each.worst())
+                            ? store("cells/targets", name + "-rare-miss", trial)
+                            : label.equals(whole.target()) ? whole.scenario() : store("cells/targets", name, trial));
+            boolean screened = whole.verdict() == Verdict.MISSED
+                    && cell.runs() == 1
+                    && cell.share() != null
+                    && !cell.share().allowsOneRun();
+            return screened ? withoutPass(cell) : cell;
+        });
     }
 
     private static List<String> editsOf(SystemFile system) {
@@ -293,7 +318,7 @@ final class AssessmentDraft {
                 ColumnRecords.worst(after) == null ? Verdict.MET : ColumnRecords.worst(after),
                 path,
                 new ColumnRecords(trials)
-                        .architecture(set.system(), column, set.system().portEdits(), after),
+                        .architecture(set.system(), column, set.system().portEdits(), after, List.of()),
                 after,
                 written(found, name + "-"));
         options.add(new RemedyOption(

@@ -149,6 +149,8 @@ public final class AssessmentScope {
                     "The file's 'operations' that respond to none of its faults. To test a planned failover or switchover,"
                             + " list it under 'faults'.");
         }
+        VerdictScope.unjudgedStates(own.scenario(), " after a restore or maintenance")
+                .forEach(each -> sentences.add(each + "."));
         VerdictScope.unjudgedBesideBan(own.scenario()).forEach(each -> sentences.add(each + "."));
         return sentences;
     }

@@ -1,4 +1,5 @@
 package dsqlsim.assess;
+import java.util.stream.Stream;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.matrix.CellMeasurement.FailedWork;
@@ -112,9 +113,11 @@ record ColumnRecords(Trials trials) {
                         workloads.isEmpty() ? null : workloads,
                         MissedLimit.worst(row.targets().stream()
                                 .filter(each -> each.verdict() == Verdict.MISSED)
-                                .flatMap(TargetTrial::details)
+                                .flatMap(each -> Stream.concat(
+                                        each.details(),
+                                        Stream.of(each.measured().effect().detail())))
                                 .flatMap(each -> each.missed().stream())
-                                .toList())));
+                                .toList()), own.states(), own.waitedFor()));
     }
 
     /** Returns the transactions that a row costs at the real load. */
@@ -210,7 +213,7 @@ record ColumnRecords(Trials trials) {
     }
 
     AssessedArchitecture architecture(
-            SystemFile system, List<RowTrial> rows, List<String> changes, List<MatrixCell> column) {
+            SystemFile system, List<RowTrial> rows, List<String> changes, List<MatrixCell> column, List<MatrixCell> cases) {
         NormalOperation normal = trials.normal(system);
         return new AssessedArchitecture(
                 system.architecture().name(),
@@ -234,7 +237,7 @@ record ColumnRecords(Trials trials) {
                 BilledInstances.of(normal.bill()).orElse(null),
                 FurtherKeys.of(system.scenario()),
                 CostEstimate.priceRegion(normal.bill()).orElse(null),
-                normal.leastCost());
+                normal.leastCost(), cases);
     }
 
     static Verdict worst(List<MatrixCell> column) {

@@ -1,4 +1,5 @@
 package dsqlsim.assess;
+import dsqlsim.yaml.Document;
 
 import dsqlsim.assess.matrix.AssessmentRequest;
 import dsqlsim.assess.matrix.CellMeasurement;
@@ -153,7 +154,14 @@ public final class FailureCell {
 
     /** Returns the scenario. Its duration is that of the first try. */
     public String text() {
-        return CellScenario.of(system, row, target, 0).text();
+        String text = CellScenario.of(system, row, target, 0).text();
+        // Only a standard failure is judged on aborts and latency.
+        return !system.scenario().boundsStates() || system.failures().contains(row) ? text : withoutStateLimits(text);
+    }
+
+    /** Returns the scenario of a cell without the limits on aborts and latency. */
+    public static String withoutStateLimits(String text) {
+        return CellScenario.removeStateLimits(Document.editable(text)).toString();
     }
 
     /** Simulates a variation of {@link #text} at full size, with safety checks, until its outcome is known. */

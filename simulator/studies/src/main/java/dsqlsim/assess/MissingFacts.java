@@ -99,7 +99,7 @@ public record MissingFacts(Scenario scenario) {
 
     /** Returns true if the scenario has an objective with a limit, or an expectation. */
     public boolean hasLimits() {
-        return !scenario.expectations().isEmpty() || hasObjective();
+        return !scenario.expectations().isEmpty() || hasObjective() || scenario.boundsStates();
     }
 
     private boolean hasObjective() {

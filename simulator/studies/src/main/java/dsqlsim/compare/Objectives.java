@@ -9,10 +9,10 @@ import java.util.List;
 public final class Objectives {
     private Objectives() {}
 
-    /** Returns the objectives that state an RTO or an RPO. */
+    /** Returns the objectives that state a limit. */
     public static List<StatedObjective> stated(Scenario scenario) {
         return scenario.objectives().stream()
-                .filter(each -> each.rtoNanos() >= 0 || each.rpoNanos() >= 0)
+                .filter(Scenario.Objective::hasLimits)
                 .map(each -> stated(each, null))
                 .toList();
     }
@@ -20,7 +20,7 @@ public final class Objectives {
     /** Returns the objective of one failure, or of its whole type if {@code failure} is null. */
     public static StatedObjective stated(Scenario.Objective objective, String failure) {
         return new StatedObjective(
-                objective.disruption().label(), seconds(objective.rtoNanos()), seconds(objective.rpoNanos()), failure);
+                objective.disruption().label(), seconds(objective.rtoNanos()), seconds(objective.rpoNanos()), failure, objective.settled().aborts(), objective.settled().latency());
     }
 
     /** Returns the objectives of the types, and then those of the scenario's faults that differ from them. */

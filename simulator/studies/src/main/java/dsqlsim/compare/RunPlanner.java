@@ -84,7 +84,7 @@ final class RunPlanner {
                 .filter(each -> each.task().replication() == 0
                         && (each.detail().affected()
                                 || each.task().lacksFault(each.detail().faults()))
-                        && each.sample().verdict() != null)
+                        && (each.sample().verdict() != null || !each.task().strike().scenario().stateLimits().isEmpty()))
                 .toList();
     }
 

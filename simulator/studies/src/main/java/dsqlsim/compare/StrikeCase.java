@@ -1,4 +1,10 @@
 package dsqlsim.compare;
+import org.jspecify.annotations.Nullable;
+import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.evidence.ShareTest.ShareVerdict;
+import dsqlsim.report.RunShare;
+import dsqlsim.confirm.StateTest;
+import dsqlsim.confirm.StateFindings;
 
 import dsqlsim.compare.DesignRun.Task;
 import dsqlsim.evidence.CaseEvidence;
@@ -28,9 +34,10 @@ import java.util.stream.Stream;
  *
  * @param first the task of its first replication
  * @param added the further runs, as the expectations count them
+ * @param states the verdicts on aborts and latency; null if no objective limits them
  * @param failed a further run whose simulation failed, or null
  */
-record StrikeCase(Task first, CaseEvidence<DesignRun> tested, List<DesignRun> added, DesignRun failed) {
+record StrikeCase(Task first, CaseEvidence<DesignRun> tested, List<DesignRun> added, @Nullable StateFindings states, DesignRun failed) {
     /** Counts the replications that are among {@code all}, and adds runs until the verdict is settled. */
     static StrikeCase of(
             Task first,
@@ -52,10 +59,20 @@ record StrikeCase(Task first, CaseEvidence<DesignRun> tested, List<DesignRun> ad
                 new FidelityLadder(LadderPurpose.VERDICT, start, ShareTest.required(scenario.settings()), made.size());
         CaseEvidence<DesignRun> tested = ifAllFaultsOccurred(scenario, CaseRunner.test(ladder, tasks, execute, raise));
         List<DesignRun> added = ComparedExpectations.added(made, tested.runs(), execute);
+        StateFindings states = null;
+        if (!scenario.stateLimits().isEmpty() && tested.runs().stream().noneMatch(DesignRun::failed)) {
+            states = states(first, start, tested, tasks, simulate);
+            // A failed recovery already explains why a state is unknown.
+            if (states.verdict() != Verdict.UNKNOWN || tested.verdict() != Verdict.MISSED) {
+                RunShare share = states.share(ShareTest.required(scenario.settings()));
+                tested = tested.and(CaseEvidence.of(new ShareVerdict<>(states.verdict(), List.of(), List.of(), share)));
+            }
+        }
         return new StrikeCase(
                 first,
                 tested,
                 added,
+                states,
                 Stream.concat(tested.runs().stream(), added.stream())
                         .filter(DesignRun::failed)
                         .findFirst()
@@ -77,6 +94,30 @@ record StrikeCase(Task first, CaseEvidence<DesignRun> tested, List<DesignRun> ad
                 .findFirst()
                 .map(each -> tested.unverified("the fault " + each.subject() + " did not occur; raise 'duration'"))
                 .orElse(tested);
+    }
+
+    private static StateFindings states(
+            Task first,
+            RunRequest start,
+            CaseEvidence<DesignRun> tested,
+            Tasks tasks,
+            BiFunction<Task, Options, DesignRun> simulate) {
+        Scenario scenario = first.strike().scenario();
+        double recovered = tested.runs().stream()
+                .flatMap(each -> each.detail().faults().stream())
+                .filter(each -> each.downtime().is(ExtentKind.MEASURED))
+                .mapToDouble(each -> each.at() + each.downtime().seconds())
+                .reduce(0, Math::max);
+        return new StateTest(scenario, tasks, (request, seconds) -> {
+                    StruckScenario strike = new StruckScenario(first.strike().region(), scenario.lasting(Math.round(seconds * 1e9)), first.strike().notes());
+                    DesignRun run = simulate.apply(
+                            new Task(first.fit(), strike, request), FailureRun.checkedIfUnsafe(scenario));
+                    if (run.failed()) {
+                        throw run.thrown();
+                    }
+                    return run.detail().states();
+                })
+                .judge(start, recovered);
     }
 
     /** Returns the evidence on an architecture. The worst replication decides a strike that has no share test. */

@@ -1,4 +1,5 @@
 package dsqlsim.compare;
+import dsqlsim.confirm.StateRun;
 
 import dsqlsim.evidence.FailureOutcome;
 import dsqlsim.render.study.ComparisonSummary;
@@ -40,7 +41,8 @@ record StrikeDetail(
         Map<String, Double> commitP50,
         Map<String, Double> commitP50Struck,
         Double costMonth,
-        long duplicates) {
+        long duplicates,
+StateRun states) {
 
     /** Returns the detail of an outcome. {@code result} is that of its first run. */
     static StrikeDetail of(RunResult result, FailureOutcome outcome, boolean affected) {
@@ -71,7 +73,7 @@ record StrikeDetail(
                 commitMedians(result, "before"),
                 commitMedians(result, regionFault),
                 result.cost() == null ? null : (Double) result.cost().total(),
-                outcome.duplicates());
+                outcome.duplicates(), StateRun.of(outcome));
     }
 
     /** Returns the harm of some faults. An outage that was too short to measure is open if the database was down at the end. */

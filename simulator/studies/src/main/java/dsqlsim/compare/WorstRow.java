@@ -1,4 +1,5 @@
 package dsqlsim.compare;
+import dsqlsim.report.MissedLimit;
 
 import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.report.CaseFindings;
@@ -36,7 +37,14 @@ final class WorstRow {
     private final DesignRun longest;
     private final FailureHarm harm;
 
-    WorstRow(CaseEvidence<DesignRun> evidence) {
+    private final Map<String, List<MissedLimit>> missed = new LinkedHashMap<>();
+
+    WorstRow(CaseEvidence<DesignRun> evidence, List<StrikeCase> cases) {
+        cases.stream()
+                .filter(each -> each.states() != null && each.states().verdict() == Verdict.MISSED)
+                .forEach(each -> missed.put(
+                        Objects.requireNonNullElse(each.first().strike().region(), ""),
+                        MissedLimit.worst(each.states().missed())));
         this.evidence = evidence;
         shown = evidence.shown().stream()
                 .sorted(Comparator.comparingInt(each -> each.task().replication()))
@@ -137,7 +145,7 @@ final class WorstRow {
                 hasFaults ? harm.downtime() : null,
                 hasFaults ? harm.dataAtRisk() : null,
                 pooled.values().stream().reduce(StateRank::worse).orElse(null),
-                account);
+                account, missed);
     }
 
     private Stream<Double> values(Function<DesignRun, Double> figure) {

@@ -73,7 +73,8 @@ public final class FailureRun {
     /** Prepares a run. The options apply to its first try. Longer tries have safety checks only where a violation is possible. */
     public FailureRun(Scenario real, long seed, Options options, RunRequest request) {
         ScaleModel model = options.checks() ? request.model().withRealHeartbeats() : request.model();
-        Scenario form = model.apply(real.withoutStateLimits(), request.fidelity());
+        Scenario form = model.apply(
+request.proof() == RunProof.STATES ? real : real.withoutStateLimits(), request.fidelity());
         LoadScale scale = form.settings().scale();
         double factor = model.factor(request.fidelity());
         boolean screens = request.proof() == RunProof.SUSPECT_TYPES;
@@ -169,6 +170,10 @@ public final class FailureRun {
         boolean operated = asked == Shortening.UNTIL_RECOVERED;
         boolean hasSteps = FaultTrait.HAS_STEPS.holdsForAny(scenario.faults());
         long duration = scenario.durationNanos();
+        if (request.proof() == RunProof.STATES) {
+            Try only = tries.first(duration, asked);
+            return outcome(only, only);
+        }
         if (asked != null && !operated) {
             return outcomeAfter(duration, asked);
         }
@@ -190,7 +195,7 @@ public final class FailureRun {
     }
 
     private boolean watches() {
-        return judges() && request.proof() != RunProof.OBJECTIVES && !follows();
+        return judges() && request.proof() != RunProof.OBJECTIVES && request.proof() != RunProof.STATES && !follows();
     }
 
     private boolean follows() {

@@ -30,6 +30,8 @@ public record RunRequest(
         DOWNTIME,
         /** The verdict on the objectives, and the end of every outage that the budget reaches. */
         WHOLE_MISS,
+        /** The steady states of one try, which keeps its load. Only this run measures the limits on aborts and latency. */
+        STATES,
         /** The verdict on the objectives, without the long watch of transaction types. */
         OBJECTIVES,
         /** That verdict, without a watch of the types that only the scale model makes rare. */
@@ -120,9 +122,10 @@ public record RunRequest(
         return forLongWait().ending(Shortening.WHILE_DOWN);
     }
 
-    /** Returns this run without an early end, in a form no heavier than the scaled one. It measures the state after a recovery. */
-    public RunRequest settling() {
-        return followed().unwatched().awaitingAlarms(false).ending(Shortening.WHILE_DOWN);
+    /** Returns this run without an early end, in a form with the real utilizations. It measures the state after a recovery. */
+    public RunRequest measuringStates() {
+        RunFidelity form = isFullSize() ? fidelity : RunFidelity.SCALED;
+        return new RunRequest(number, model, form, RunProof.STATES, Shortening.WHILE_DOWN, false, false);
     }
 
     /** Returns this run with a shorter watch. Its pass is no verdict. */

@@ -195,7 +195,7 @@ public final class ShareTest {
     }
 
     /** Returns the runs that a pass takes if none comes close to a limit. */
-    static int runsOfClearPass(double required) {
+    public static int runsOfClearPass(double required) {
         return new ShareTest(required, 1, List.of()).runsToPass();
     }
 

@@ -27,6 +27,13 @@ public final class VerdictScope {
                 .toList());
     }
 
+    /** Returns the warning of a command that does not judge aborts and latency; empty without such a limit. {@code where} restricts it. */
+    public static List<String> unjudgedStates(Scenario scenario, String where) {
+        return scenario.boundsStates()
+                ? List.of("The objectives' limits on 'aborts' and 'latency' were not judged" + where)
+                : List.of();
+    }
+
     /** Returns a note if a zone or region fails, and a workload does not say where its application runs. */
     public static List<Warning> notes(Scenario scenario, List<Action> failures) {
         boolean unplaced = scenario.workloads().stream().anyMatch(each -> each.application() == null);

@@ -1,4 +1,5 @@
 package dsqlsim.drill;
+import dsqlsim.evidence.VerdictScope;
 
 import dsqlsim.cli.Driller.DrillRequest;
 import dsqlsim.diagnosis.DrillReading;
@@ -246,6 +247,7 @@ final class MeasuredResult {
                 .filter(each -> !canJudge(each))
                 .map(Limit::text)
                 .toList();
+        warnings.addAll(Warning.all(WarningKind.UNJUDGED_LIMIT, VerdictScope.unjudgedStates(request.scenario(), "; state them under 'expect'")));
         if (!skipped.isEmpty()) {
             warnings.add(new Warning(
                     WarningKind.UNJUDGED_LIMIT,

@@ -1,4 +1,7 @@
 package dsqlsim.measure.counts;
+import java.math.RoundingMode;
+import java.util.TreeMap;
+import java.util.SortedMap;
 
 import dsqlsim.collect.WideSum;
 import dsqlsim.invariant.Invariant;
@@ -137,6 +140,20 @@ public final class Latency {
             return null;
         }
         return seconds(Math.max(min, Math.min(max, histogram.quantile(percent))));
+    }
+
+    /** Returns the counts by nanoseconds, which are rounded up to 3 significant digits. The lower half counts at the median. */
+    SortedMap<Long, Long> upperHalf() {
+        SortedMap<Long, Long> counts = new TreeMap<>();
+        for (long counted = 0; counted < count; ) {
+            long nanos = BigDecimal.valueOf(histogram.quantile(Math.max(50, 100 * (counted + 0.75) / count)))
+                    .round(new MathContext(3, RoundingMode.UP))
+                    .longValue();
+            long upTo = Math.max(counted + 1, countUpTo(nanos));
+            counts.merge(nanos, upTo - counted, Long::sum);
+            counted = upTo;
+        }
+        return counts;
     }
 
     /** One of {@link #STATISTICS}, in seconds; null without samples. */

@@ -1,4 +1,5 @@
 package dsqlsim.measure.counts;
+import org.jspecify.annotations.Nullable;
 
 import dsqlsim.report.SettledState.StateFigures;
 
@@ -31,6 +32,7 @@ public final class StateCounts {
     public double waitedNanos;
 
     public final Latency commits = new Latency();
+    final Latency transactions = new Latency();
     public final AbortBatches aborts = new AbortBatches();
 
     public void add(StateCounts other) {
@@ -48,6 +50,12 @@ public final class StateCounts {
         backlog += other.backlog;
         waitedNanos += other.waitedNanos;
         commits.add(other.commits);
+        transactions.add(other.transactions);
+    }
+
+    /** Returns these counts as the state after a fault, or as normal operation for null. */
+    public StateSample sample(String workload, @Nullable String fault) {
+        return new StateSample(workload, fault, aborts.sample().orElse(null), transactions.upperHalf(), arrivals);
     }
 
     /** The mean latency in nanoseconds; NaN without a sample. */

@@ -157,6 +157,12 @@ public final class StateSlices {
         }
     }
 
+    public void succeeded(Plan wanted, long offeredAt, long now) {
+        if (offeredAt >= faultChangeNanos) {
+            at(offeredAt).of(wanted.workload).transactions.record(now - offeredAt, weight(wanted));
+        }
+    }
+
     /** Counts a transaction that failed, or is late at the end of the run, in the slice of its start. */
     public void unserved(int workload, long offeredAt, int weight) {
         at(offeredAt).of(workload).unserved += weight;

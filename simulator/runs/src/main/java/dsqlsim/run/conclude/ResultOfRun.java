@@ -175,6 +175,9 @@ public final class ResultOfRun {
                                         .build()));
         trial.quotas = of.system().quotas();
         trial.evidence = evidence;
+        if (role != RunRole.ALONE) {
+            trial.states = builder.stateSamples();
+        }
         if (of.options().series() != null && of.options().series().confirmed()) {
             trial.limits = new LimitReadings(of, measures, faults, workloads)
                     .all(Stream.concat(absent.stream(), evidence.stream()).toList());

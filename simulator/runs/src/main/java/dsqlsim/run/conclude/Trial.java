@@ -1,4 +1,5 @@
 package dsqlsim.run.conclude;
+import dsqlsim.measure.counts.StateSample;
 
 import dsqlsim.kernel.QuotaUse;
 import dsqlsim.measure.downtime.UsersAway;
@@ -59,6 +60,7 @@ public final class Trial {
     QuotaUse quotas = new QuotaUse();
     RunLimits limits = RunLimits.NONE;
     List<LimitEvidence> evidence = List.of();
+    List<StateSample> states = List.of();
     private boolean truncatedBacklog;
 
     /**
@@ -154,6 +156,7 @@ public final class Trial {
         Trial changed = new Trial(
                 verdicts, seed, scalars, idle, away, all, pending, other.workloads(), values, () -> all, () -> other);
         changed.quotas = quotas;
+        changed.states = states;
         changed.limits = limits.judgedAs(other);
         return changed;
     }
@@ -251,6 +254,11 @@ public final class Trial {
     /** Returns what a confirmation needs of this run. It has no readings unless the run's series is confirmed. */
     public RunLimits limits() {
         return limits;
+    }
+
+    /** Returns each workload's requests in the steady states. Only the run of a study has them. */
+    public List<StateSample> states() {
+        return states;
     }
 
     /** Returns the evidence on each expectation. An estimate or a drill adds its caveats to it. */

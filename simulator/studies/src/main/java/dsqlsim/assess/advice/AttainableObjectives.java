@@ -98,9 +98,9 @@ public final class AttainableObjectives {
         return Optional.empty();
     }
 
-    /** Returns true if the run gives only a lower bound, or a duplicate ended the runs. That does not show that no limit is met. */
+    /** Returns true if the run gives only a lower bound, or misses another kind of limit. That does not show that no limit is met. */
     private static boolean isUnmeasured(Symptom symptom) {
-        return symptom.part() == ObjectivePart.DUPLICATES
+        return symptom.part() == ObjectivePart.DUPLICATES || symptom.part().isOfState()
                 || (symptom.losesData()
                                 ? symptom.effect().dataLoss()
                                 : symptom.effect().downtime())

@@ -115,7 +115,7 @@ public record CauseExperiment(
 
     /** More retries can hide conflicts, a driver read-only connections, and a migration any cause. The run then gives the name. */
     FindingCause cause() {
-        if (!agreesWithRecord()) {
+        if (!agreesWithRecord() || symptom.part().isOfState()) {
             return FindingCause.ofRun(symptom);
         }
         if (isDirect()) {
@@ -142,6 +142,9 @@ public record CauseExperiment(
         if (symptom.isUnverified()) {
             return "The objective is not verified: " + symptom.effect().unknown() + ". ";
         }
+        if (symptom.part().isOfState()) {
+            return load();
+        }
         if (changes.size() > 1
                 && setsAwaited()
                 && !symptom.awaitedSetting().isEmpty()
@@ -155,6 +158,9 @@ public record CauseExperiment(
     /** Returns the evidence, and then the effect of the change. The fix has the figures. */
     String mechanism() {
         String start = evidence() + condition();
+        if (symptom.part().isOfState()) {
+            return start + (removesSymptom() ? "the limit is met." : "the figure falls, but is still too high.");
+        }
         if (symptom.isUnverified()) {
             return start + (removesSymptom() ? "it is met." : "the harm falls.");
         }

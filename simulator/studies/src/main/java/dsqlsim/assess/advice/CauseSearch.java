@@ -1,4 +1,6 @@
 package dsqlsim.assess.advice;
+import dsqlsim.assess.remedy.ThirdPeer;
+import dsqlsim.assess.remedy.NearerWitness;
 
 import dsqlsim.assess.matrix.Symptom;
 import dsqlsim.assess.matrix.Trials;
@@ -146,6 +148,10 @@ public final class CauseSearch {
         if (confirmed.isEmpty()) {
             // The smallest move comes first, so that a mechanism names another database only if nothing else works.
             List<SystemChange> moves = new ArrayList<>(new MoveToAurora().propose(symptom));
+            if (symptom.part().isOfState()) {
+                moves.addAll(new NearerWitness().propose(symptom));
+                moves.addAll(new ThirdPeer().propose(symptom));
+            }
             moves.addAll(fasterService(symptom));
             ArchitectureMoves.of(symptom.system()).values().stream()
                     .sorted(Comparator.comparing(SystemChange::effort))
@@ -181,7 +187,7 @@ public final class CauseSearch {
 
     /** Returns a shorter time for each timer of the outage. Users cannot order that, so it confirms a cause and is no remedy. */
     private static List<SystemChange> fasterService(Symptom symptom) {
-        if (symptom.losesData() || FindingCause.observed(symptom).isEmpty()) {
+        if (symptom.losesData() || symptom.part().isOfState() || FindingCause.observed(symptom).isEmpty()) {
             return List.of();
         }
         MeasuredOutage outage = symptom.trial().measured().outage();

@@ -84,6 +84,7 @@ public record Retest(Trials trials, SystemFile system) {
         for (FailureRow row : system.judgedFailures()) {
             if (ignoredKeys.contains(row.name() + "/" + ObjectivePart.RTO)
                     && Double.isInfinite(row.rpoSeconds())
+                    && !row.objective().settled().isStated()
                     && !system.hasUnplacedClients()) {
                 continue; // The row has no other limit.
             }

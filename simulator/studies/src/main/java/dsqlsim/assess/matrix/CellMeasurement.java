@@ -1,4 +1,9 @@
 package dsqlsim.assess.matrix;
+import java.util.Objects;
+import dsqlsim.report.VerdictRules;
+import dsqlsim.report.MissedLimit;
+import dsqlsim.report.PooledState;
+import dsqlsim.confirm.StateRun;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dsqlsim.evidence.ShareTest.RunSample;
@@ -82,6 +87,7 @@ public record CellMeasurement(
      * @param attempts the most attempts per transaction of any workload
      * @param waitedFor the run's record of the wait in its longest outage; null without one
      * @param importDoubt the doubt of an import, if the run meets every limit without such doubts; null otherwise
+     * @param states the requests of the steady states
      */
     public record RunEvidence(
             String cause,
@@ -101,7 +107,8 @@ public record CellMeasurement(
             double attempts,
             FailedWork failed,
             DecidingWait waitedFor,
-            RunDoubt importDoubt) {}
+            RunDoubt importDoubt,
+StateRun states) {}
 
     /**
      * The transactions that did not succeed.
@@ -193,7 +200,24 @@ public record CellMeasurement(
         /** The file says where the application runs, if the failure takes away its region. */
         PLACEMENT,
         /** No transaction takes effect twice, if the file expects that. */
-        DUPLICATES;
+        DUPLICATES,
+        ABORTS,
+        LATENCY;
+
+        /** Returns true for a limit on a steady state. */
+        public boolean isOfState() {
+            return this == ABORTS || this == LATENCY;
+        }
+
+        /** Returns the verdict of a state on this limit; null without one. */
+        public Verdict verdictIn(PooledState state) {
+            return this == ABORTS ? state.abortsVerdict() : state.latencyVerdict();
+        }
+
+        /** Returns the figure of a state that this limit judges; null without a sample. */
+        public Double figureIn(PooledState state) {
+            return this == ABORTS ? state.aborts() : state.latency();
+        }
 
         /** Returns the name of the limit in a result. The place of the application is a condition of the RTO. */
         public String key() {
@@ -221,6 +245,23 @@ public record CellMeasurement(
                 sample,
                 harm,
                 false);
+    }
+
+    /** Returns the measurement of a target with its pooled states. {@code unknown} is the reason for an unknown verdict on them. */
+    CellMeasurement withStates(List<PooledState> states, List<MissedLimit> missed, String unknown, double seconds) {
+        Verdict own = VerdictRules.worst(states.stream().map(PooledState::verdict).toList());
+        Verdict overall = VerdictRules.worst(verdict, own);
+        boolean decides = own != null && own != Verdict.MET;
+        String reason = unknown != null ? unknown : decides && lacksPlace ? null : effect.unknown();
+        return new CellMeasurement(overall, rtoVerdict, rpoVerdict,
+                effect.with(effect.rpo(), reason, effect.detail().withStates(states, missed)),
+                evidence, Math.max(duration, seconds), normal, sample, harm, lacksPlace && !decides);
+    }
+
+    /** Returns the pooled states of a target; none for a single run. */
+    @JsonIgnore
+    public List<PooledState> states() {
+        return effect == null ? List.of() : effect.detail().states();
     }
 
     /** Returns the data at risk in a sentence. The run must have an effect. */
@@ -278,8 +319,11 @@ public record CellMeasurement(
         return verdict == null || verdict == Verdict.MET;
     }
 
-    /** A run that does not pass for another reason than data loss or a duplicate, such as a rejected operation, counts against the RTO. */
+    /** A run that does not pass for another reason than data loss, a duplicate or its steady state, such as a rejected operation, counts against the RTO. */
     public boolean passes(ObjectivePart part) {
+        if (part.isOfState()) {
+            return states().stream().map(part::verdictIn).allMatch(each -> each == null || each == Verdict.MET);
+        }
         boolean duplicated = !passes() && evidence != null && evidence.failed().breaksBan();
         if (part == ObjectivePart.DUPLICATES) {
             return !duplicated;
@@ -291,13 +335,19 @@ public record CellMeasurement(
         if (part == ObjectivePart.RPO) {
             return rpoPasses;
         }
-        return (rtoVerdict == null || rtoVerdict == Verdict.MET) && (passes() || !rpoPasses || duplicated);
+        return (rtoVerdict == null || rtoVerdict == Verdict.MET) && (passes() || !rpoPasses || duplicated || !passes(ObjectivePart.ABORTS) || !passes(ObjectivePart.LATENCY));
     }
 
-    /** Returns the outage or the loss as a number by which runs can be ranked. */
+    /** Returns the figure of a limit as a number by which runs can be ranked. */
     public double harm(ObjectivePart part) {
         if (effect == null || part == ObjectivePart.DUPLICATES) {
             return 0;
+        }
+        if (part.isOfState()) {
+            return states().stream()
+                    .filter(each -> part.verdictIn(each) != null)
+                    .mapToDouble(each -> Objects.requireNonNullElse(part.figureIn(each), UNBOUNDED))
+                    .reduce(0, Math::max);
         }
         if (part == ObjectivePart.RPO) {
             return effect.rpo() == null || effect.dataLoss().is(ExtentKind.UNTIL_REPAIR) ? UNBOUNDED : effect.rpo();
@@ -313,7 +363,7 @@ public record CellMeasurement(
         if (part == ObjectivePart.RPO) {
             return effect.dataLoss().is(ExtentKind.AT_LEAST) ? UNBOUNDED : harm(part);
         }
-        return effect.downtime().is(ExtentKind.AT_LEAST) ? openHarm() : harm(part);
+        return !part.isOfState() && effect.downtime().is(ExtentKind.AT_LEAST) ? openHarm() : harm(part);
     }
 
     /** Returns true if service returned, but was not fully back for good when the run ended. */

@@ -32,7 +32,9 @@ public record FailureRow(
     void writeObjective(YamlMap objectives) {
         SystemFile.section(objectives, disruption.label())
                 .put("rto", objective.rtoNanos() < 0 ? null : TargetWriter.time(objective.rtoNanos()))
-                .put("rpo", objective.rpoNanos() < 0 ? null : TargetWriter.time(objective.rpoNanos()));
+                .put("rpo", objective.rpoNanos() < 0 ? null : TargetWriter.time(objective.rpoNanos()))
+.put("aborts", objective.settled().abortsText())
+.put("latency", objective.settled().latencyText());
     }
 
     /** Returns the RTO objective in seconds; infinite without one. */

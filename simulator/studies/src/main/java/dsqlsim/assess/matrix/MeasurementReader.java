@@ -1,4 +1,5 @@
 package dsqlsim.assess.matrix;
+import dsqlsim.confirm.StateRun;
 
 import dsqlsim.assess.matrix.CellMeasurement.FailedWork;
 import dsqlsim.assess.matrix.CellMeasurement.NormalOperation;
@@ -184,7 +185,7 @@ public final class MeasurementReader {
                 parts,
                 outcome.whyUnknown(fault),
                 ServiceCurves.of(result, fault),
-                detail(downtime, permanent, aborts == null ? null : (Double) aborts.rate()));
+                detail(cause, downtime, permanent, aborts == null ? null : (Double) aborts.rate()));
         return new CellMeasurement(
                 sample.verdict(),
                 objective == null ? null : objective.rtoVerdict(),
@@ -238,7 +239,7 @@ public final class MeasurementReader {
         return fault.rpo().seconds() - earlier > 0.9 * dataAtRisk(fault);
     }
 
-    private EffectDetail detail(Extent downtime, boolean permanent, Double abortRate) {
+    private EffectDetail detail(LongestOutage cause, Extent downtime, boolean permanent, Double abortRate) {
         Double failback = style == RunStyle.FAILBACK && Double.isFinite(afterRepair()) ? (Double) afterRepair() : null;
         boolean countsFromRepair = fault.findings().rtoFrom() != null;
         return new EffectDetail(
@@ -254,7 +255,7 @@ public final class MeasurementReader {
                 fault.dataLoss(),
                 style == RunStyle.RESTORE ? null : fault.findings().settled(),
                 countsFromRepair || scenario.workloads().size() == 1 ? null : downtimeByWorkload(),
-                MissedLimit.in(new DuplicateBan(scenario).judged(outcome), scale));
+                MissedLimit.in(new DuplicateBan(scenario).judged(outcome), scale), null, waitOf(cause));
     }
 
     private Map<String, Extent> downtimeByWorkload() {
@@ -390,8 +391,8 @@ public final class MeasurementReader {
                                 .filter(each -> each.hasKind(WarningKind.UNCOVERED_CLOCK_ERROR))
                                 .map(RunDoubt::clause)
                                 .toList()),
-                downtime == null ? null : atRealSize(OutageCause.waitOf(cause.longest())),
-                importDoubt());
+                waitOf(cause),
+                importDoubt(), StateRun.of(outcome));
     }
 
     private RunDoubt importDoubt() {
@@ -411,7 +412,9 @@ public final class MeasurementReader {
     }
 
     /** A scale model has smaller pools and connection limits than the file, so its record gets their real values. */
-    private DecidingWait atRealSize(DecidingWait wait) {
+    private DecidingWait waitOf(LongestOutage cause) {
+        RecoveryTime longest = cause.longest();
+        DecidingWait wait = longest == null || longest.downtime() == null ? null : OutageCause.waitOf(longest);
         if (wait == null || wait.setting() == null || scale == 1) {
             return wait;
         }

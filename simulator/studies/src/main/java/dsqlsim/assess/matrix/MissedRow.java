@@ -26,7 +26,11 @@ record MissedRow(Trials trials, List<TargetTrial> targets) {
     Optional<String> need(UserFact fact) {
         TargetTrial worst = CaseEvidence.worst(targets);
         Optional<String> least = Optional.empty();
-        if (worst.measured().verdict() == Verdict.MISSED) {
+        // No timer of a recovery changes the state that follows it.
+        boolean statesPass = targets.stream()
+                .flatMap(each -> each.measured().states().stream())
+                .noneMatch(each -> each.verdict() == Verdict.MISSED);
+        if (worst.measured().verdict() == Verdict.MISSED && statesPass) {
             least = fact.input() == null ? ofSwitch(worst, fact) : ofQuantity(worst, fact);
         }
         return least.map(each -> fact.name() + " (" + fact.value() + "): passes a screening at " + each);

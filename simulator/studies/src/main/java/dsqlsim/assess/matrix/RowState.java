@@ -1,4 +1,12 @@
 package dsqlsim.assess.matrix;
+import dsqlsim.run.scale.RunFidelity;
+import dsqlsim.assess.matrix.FailureTarget.RunStyle;
+import dsqlsim.assess.matrix.TargetTrial.TargetRun;
+import java.util.Map;
+import dsqlsim.report.PooledState;
+import dsqlsim.confirm.StateFindings;
+import dsqlsim.confirm.StateRun;
+import dsqlsim.confirm.StateTest;
 
 import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.report.AssessmentResult.FailureEffect;
@@ -13,11 +21,9 @@ import java.util.stream.Stream;
 
 /** Finds the state before and after the failure of a row. */
 final class RowState {
-    /** The slices of a state grow with the age of the fault. A steady state needs this share of that age, and the minimum below. */
-    private static final double SETTLING_SHARE = 0.7;
+    /** Fewer requests of a workload give only a rough p99. */
+    private static final long ENOUGH_REQUESTS = 300;
 
-    private static final double MIN_SETTLING_SECONDS = 45;
-    private static final double MAX_SETTLING_SECONDS = 1_800;
     /** Mean latencies within this ratio can differ by chance. */
     private static final double LATENCY_RATIO = 1.1;
 
@@ -45,19 +51,50 @@ final class RowState {
         if (state == null) {
             return null;
         }
-        if (extend
-                && state.status() == SettledStatus.TOO_SHORT
-                && Stream.of("zone", "region")
-                        .anyMatch(id -> FailureNames.is(trial.row().name(), id))) {
-            double more = Math.min(MAX_SETTLING_SECONDS, MIN_SETTLING_SECONDS + SETTLING_SHARE * effect.observed());
-            CellRun run = trial.shown().run();
-            double seconds = trial.target().fault().atNanos() / 1e9 + effect.observed() + more;
-            FailureEffect longer = trials.measure(
-                            run.lasting(seconds).as(run.request().settling()))
-                    .effect();
+        if (extend && state.status() == SettledStatus.TOO_SHORT && isOneOf(trial, "zone", "region")) {
+            FailureEffect longer = trials.measure(longer(trial)).effect();
             return longer == null ? state : longer.detail().settled();
         }
         return state.withAbortsOf(states(trial.detailsInShownForm()), states(trial.details()));
+    }
+
+    private static boolean isOneOf(TargetTrial trial, String... rows) {
+        return Stream.of(rows).anyMatch(id -> FailureNames.is(trial.row().name(), id));
+    }
+
+    /** Returns the shown run of a target with enough time to settle. */
+    private static CellRun longer(TargetTrial trial) {
+        double observed = trial.measured().effect().observed();
+        CellRun run = trial.shown().run();
+        return run.lasting(trial.target().fault().atNanos() / 1e9 + observed + StateTest.settlingSeconds(observed))
+                .as(run.request().loaded().measuringStates());
+    }
+
+    /** Returns each workload's figures before and after the failure of a target. A lost zone or region gets a longer run if it needs one. */
+    static List<PooledState> pooled(Trials trials, TargetTrial trial) {
+        CellMeasurement measured = trial.measured();
+        if (!measured.states().isEmpty() || measured.effect() == null || trial.target().style() == RunStyle.RESTORE) {
+            return measured.states();
+        }
+        List<TargetRun> runs = trial.runs().stream()
+                .filter(each -> each.measured().evidence() != null && each.fidelity() != RunFidelity.LIGHT)
+                .toList();
+        List<PooledState> known = pooled(trial, runs, List.of());
+        boolean enough = known.stream().allMatch(each -> each.normal() || each.requests() >= ENOUGH_REQUESTS);
+        if (enough || measured.effect().back() == null || !isOneOf(trial, "zone", "region")) {
+            return known;
+        }
+        // The longer run has the seed of the shown one, and so repeats its requests.
+        return pooled(
+                trial,
+                runs.stream().filter(each -> !each.equals(trial.shown())).toList(),
+                List.of(trials.states(longer(trial))));
+    }
+
+    private static List<PooledState> pooled(TargetTrial trial, List<TargetRun> runs, List<StateRun> further) {
+        Stream<StateRun> own = runs.stream().map(each -> each.measured().evidence().states());
+        return trial.statesIn(
+                new StateFindings(Stream.concat(own, further.stream()).toList(), Map.of(), 0));
     }
 
     private static List<SettledState> states(Stream<EffectDetail> runs) {

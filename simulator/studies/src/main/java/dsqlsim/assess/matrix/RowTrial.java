@@ -133,6 +133,26 @@ public record RowTrial(
         return new RowTrial(targets, application, state, trials.range(worst()), facts);
     }
 
+    /** Returns a row for each target alone, with its pooled states. Only the worst target has the range, the facts and a control run. */
+    public List<RowTrial> cases(Trials trials) {
+        return trials.each(targets, each -> {
+            boolean worst = each.target().equals(worst().target());
+            FailureEffect effect = each.measured().effect();
+            ServiceRecovery own = effect == null ? null : effect.detail().application();
+            if (own != null && application != null && Objects.equals(application.database(), 0.0)) {
+                own = withDatabase(own, application);
+            } else if (worst) {
+                own = application(trials, each);
+            }
+            return new RowTrial(
+                    List.of(each.withStates(RowState.pooled(trials, each))),
+                    own,
+                    null,
+                    worst ? range : null,
+                    worst ? facts : List.of());
+        });
+    }
+
     /** Runs a row for its verdict and figures. Its facts are not varied. */
     public static RowTrial plain(Trials trials, SystemFile system, FailureRow row) {
         List<TargetTrial> targets = trials.row(system, row);

@@ -123,7 +123,7 @@ public final class StandardFailures {
     private Optional<Objective> objective(String id, Disruption disruption, Action action) {
         return system.scenario()
                 .objectiveOf(new Fault(id, id, atNanos, Fault.LASTS, 0, 1, disruption, action, 0))
-                .filter(each -> each.rtoNanos() >= 0 || each.rpoNanos() >= 0);
+                .filter(Objective::hasLimits);
     }
 
     private void add(String name, Disruption disruption, List<FailureTarget> effective, FailureTarget otherwise) {

@@ -1,4 +1,7 @@
 package dsqlsim.assess.matrix;
+import dsqlsim.measure.counts.StateSample;
+import java.util.Comparator;
+import dsqlsim.report.PooledState;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.matrix.CellMeasurement.ObjectivePart;
@@ -128,7 +131,7 @@ public record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) 
     /** Returns true if the same target now has at most half of the downtime or data loss. */
     public boolean isHalvedIn(CellMeasurement after) {
         CellMeasurement before = trial.measured();
-        boolean bothDegraded = !losesData() && before.staysDegraded() && after.staysDegraded();
+        boolean bothDegraded = !losesData() && !part.isOfState() && before.staysDegraded() && after.staysDegraded();
         // A smaller share of failures is no improvement if it lasts far longer.
         return 2 * after.possibleHarm(part) < harm()
                 && (!bothDegraded
@@ -138,7 +141,7 @@ public record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) 
 
     /** Returns true if a total outage without an end becomes a partial one. That counts as halved, whatever its share. */
     public boolean becomesPartialIn(CellMeasurement after) {
-        return effect().back() == null && effect().rto() == null && after.staysDegraded();
+        return !part.isOfState() && effect().back() == null && effect().rto() == null && after.staysDegraded();
     }
 
     public boolean followsMistake() {
@@ -152,6 +155,11 @@ public record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) 
 
     /** Returns true if the outage is too long, and one of these phases is its cause or a relevant part of it. */
     public boolean spentOn(RecoveryPhase... phases) {
+        if (part.isOfState()) {
+            // Only conflicts and saturation outlast a recovery.
+            return (List.of(phases).contains(RecoveryPhase.CONTENTION) && isContention())
+                    || (List.of(phases).contains(RecoveryPhase.SATURATION) && part == ObjectivePart.LATENCY);
+        }
         if (losesData() || !diagnosed) {
             return !losesData();
         }
@@ -169,6 +177,7 @@ public record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) 
     /** Returns true if the outage is too long and no phase explains why. Every change to the clients is then worth a run. */
     public boolean isUnexplained() {
         return !losesData()
+                && !part.isOfState()
                 && !followsMistake()
                 && trial.measured().harm(part) > 0
                 && (evidence().cause() == null
@@ -196,8 +205,20 @@ public record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) 
         return isRegional() && !system().architecture().span().several();
     }
 
+    /** Returns the state that misses this limit by most; empty for other limits. */
+    public Optional<PooledState> worstState() {
+        return trial.measured().states().stream()
+                .filter(each -> part.isOfState() && part.verdictIn(each) == Verdict.MISSED)
+                .max(Comparator.comparing(part::figureIn));
+    }
+
     /** Returns true if conflicts keep requests from being served. */
     public boolean isContention() {
+        if (part.isOfState()) {
+            // Retries determine the p99 once that share of the transactions needs one.
+            return part == ObjectivePart.ABORTS
+                    || worstState().filter(each -> each.aborts() >= StateSample.TAIL).isPresent();
+        }
         boolean unverified = !losesData() && effect().unknown() != null && effect().back() != null;
         return !evidence().hotTables().isEmpty()
                 && (spentOn(RecoveryPhase.CONTENTION)
@@ -211,9 +232,15 @@ public record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) 
 
     /** Returns the objective of a {@link #rowKey} in words. */
     public static String objectiveOf(String rowKey) {
-        String limit = rowKey.endsWith(ObjectivePart.RPO.name()) ? "data loss" : "downtime";
-        return "the " + (rowKey.endsWith(ObjectivePart.DUPLICATES.name()) ? "duplicates" : limit) + " objective for '"
-                + FailureNames.of(rowKey.substring(0, rowKey.lastIndexOf('/'))) + "'";
+        int slash = rowKey.lastIndexOf('/');
+        String limit = switch (ObjectivePart.valueOf(rowKey.substring(slash + 1))) {
+            case RTO, PLACEMENT -> "downtime";
+            case RPO -> "data loss";
+            case DUPLICATES -> "duplicates";
+            case ABORTS -> "abort";
+            case LATENCY -> "latency";
+        };
+        return "the " + limit + " objective for '" + FailureNames.of(rowKey.substring(0, slash)) + "'";
     }
 
     /** Returns the hosted workloads whose region is lost or isolated. */
@@ -244,12 +271,16 @@ public record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) 
 
     /** Returns true if the same target now misses a limit that it met. */
     public boolean isWorseIn(CellMeasurement after) {
-        return Stream.of(ObjectivePart.RTO, ObjectivePart.RPO, ObjectivePart.DUPLICATES)
+        return Stream.of(ObjectivePart.values())
+.filter(each -> each != ObjectivePart.PLACEMENT)
                 .anyMatch(each -> trial.measured().passes(each) && !after.passes(each));
     }
 
     /** Returns true if the same target no longer has this symptom. An application that has been placed must also be back in time. */
     public boolean isGoneIn(CellMeasurement after) {
+        if (part.isOfState() && after.effect() != null && after.states().isEmpty()) {
+            return false; // The changed system has no state to judge.
+        }
         return after.passes(part) && (part != ObjectivePart.PLACEMENT || after.passes(ObjectivePart.RTO));
     }
 }

@@ -1,4 +1,6 @@
 package dsqlsim.assess.matrix;
+import dsqlsim.report.PooledState;
+import dsqlsim.confirm.StateFindings;
 
 import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.evidence.FailureOutcome;
@@ -93,8 +95,41 @@ public record TargetTrial(
                 target,
                 all,
                 longer,
-                whole.ofTarget(measured.verdict(), rpo, whole.effect().unknown()),
+                whole.ofTarget(measured.verdict(), rpo, whole.effect().unknown())
+                        .withStates(
+                                measured.states(),
+                                measured.effect().detail().missed().stream()
+                                        .filter(each -> each.limit().objective())
+                                        .toList(),
+                                null,
+                                0),
                 share);
+    }
+
+    /** Returns this trial with the verdicts on its steady states. A failed recovery already explains why they are unknown. */
+    TargetTrial judging(StateFindings found) {
+        if (found.verdict() == Verdict.UNKNOWN && !databasePasses()) {
+            return this;
+        }
+        RunShare own = found.share(share.required());
+        boolean decides = verdict() == null || (databasePasses() && found.verdict() != Verdict.MET);
+        CellMeasurement judged = measured.withStates(statesIn(found), found.missed(), own.reason(), found.seconds());
+        return new TargetTrial(system, row, target, runs, shown, judged, decides ? own : share);
+    }
+
+    /** Returns this trial with the figures of its steady states. */
+    TargetTrial withStates(List<PooledState> states) {
+        CellMeasurement with = states.isEmpty() ? measured : measured.withStates(states, List.of(), null, 0);
+        return new TargetTrial(system, row, target, runs, shown, with, share);
+    }
+
+    /** Returns each workload's figures before and after this failure. */
+    List<PooledState> statesIn(StateFindings found) {
+        return system.scenario().workloads().stream()
+                .flatMap(each -> Stream.of(
+                        found.state(each.name(), null),
+                        found.state(each.name(), target.fault().id())))
+                .toList();
     }
 
     /** Returns the cheapest form of the model that gave this verdict. */

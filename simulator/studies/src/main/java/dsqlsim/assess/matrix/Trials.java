@@ -1,4 +1,8 @@
 package dsqlsim.assess.matrix;
+import dsqlsim.assess.matrix.CellMeasurement.RunEvidence;
+import dsqlsim.report.EffectDetail;
+import dsqlsim.confirm.StateRun;
+import dsqlsim.confirm.StateTest;
 
 import dsqlsim.assess.matrix.CellMeasurement.NormalOperation;
 import dsqlsim.assess.matrix.FailureTarget.RunStyle;
@@ -98,12 +102,12 @@ public final class Trials {
             for (FailureTarget target : row.targets()) {
                 SystemTarget place = new SystemTarget(system, row, target);
                 TargetTrial first = firstLook(place, failed ? place.request(0).unwatched() : place.request(0));
-                TargetTrial trial = first.databasePasses() ? first : target(system, row, target);
+                TargetTrial trial = first.databasePasses() ? first : settled(place, LadderPurpose.VERDICT);
                 failed |= trial.measured().verdict() == Verdict.MISSED;
                 tried.add(trial);
             }
         }
-        return failed ? tried : each(row.targets(), target -> target(system, row, target));
+        return failed ? each(tried, this::withStates) : each(row.targets(), target -> target(system, row, target));
     }
 
     /** Follows the worst run of a miss, or of a target without an objective, so that its figures do not depend on the objective. */
@@ -144,17 +148,51 @@ public final class Trials {
 
     /** Runs a target until its verdict is settled. A target without an objective has one run, whose figures are reported. */
     public TargetTrial target(SystemFile system, FailureRow row, FailureTarget target) {
-        return settled(new SystemTarget(system, row, target), LadderPurpose.VERDICT);
+        return withStates(settled(new SystemTarget(system, row, target), LadderPurpose.VERDICT));
     }
 
     /** Does the same for a system that is dropped if it misses. */
     public TargetTrial candidate(SystemFile system, FailureRow row, FailureTarget target) {
-        return settled(new SystemTarget(system, row, target), LadderPurpose.CANDIDATE);
+        return withStates(settled(new SystemTarget(system, row, target), LadderPurpose.CANDIDATE));
+    }
+
+    private TargetTrial withStates(TargetTrial trial) {
+        return withStates(trial, isScreening());
+    }
+
+    /** Adds the verdicts on aborts and latency, if the target's objective limits them. */
+    private TargetTrial withStates(TargetTrial trial, boolean screens) {
+        if (!trial.system().scenario().boundsStates() || trial.measured().effect() == null) {
+            return trial;
+        }
+        Scenario cell = trial.place().run(trial.place().request(0)).read();
+        if (cell.stateLimits().isEmpty()) {
+            return trial;
+        }
+        // The shortest run of a pass has outlasted each pending change.
+        double shortest = trial.runs().stream()
+                .mapToDouble(each -> trial.databasePasses() ? each.measured().duration() : 0)
+                .min()
+                .orElse(0);
+        double recovered = trial.details()
+                .map(EffectDetail::downtime)
+                .filter(each -> each.is(ExtentKind.MEASURED))
+                .mapToDouble(each -> trial.target().atNanos() / 1e9 + each.seconds())
+                .reduce(shortest, Math::max);
+        StateTest test = new StateTest(
+                cell, tasks, (request, seconds) -> states(trial.place().run(request).lasting(seconds)));
+        RunRequest first = trial.place().request(0);
+        return trial.judging(screens ? test.screen(first, recovered) : test.judge(first, recovered));
+    }
+
+    StateRun states(CellRun run) {
+        RunEvidence evidence = measure(run).evidence();
+        return evidence == null ? StateRun.NONE : evidence.states();
     }
 
     private TargetTrial settled(SystemTarget place, LadderPurpose purpose) {
         if (missed != null) {
-            return screened(place);
+            return screenedRecovery(place);
         }
         RunRequest first = place.request(0);
         SystemTarget leader = new SystemTarget(
@@ -191,6 +229,10 @@ public final class Trials {
 
     /** Makes one run of a target, or a few near the limit of a row that missed. Its pass is no verdict. */
     public TargetTrial screened(SystemTarget place) {
+        return withStates(screenedRecovery(place), true);
+    }
+
+    private TargetTrial screenedRecovery(SystemTarget place) {
         RunRequest request = place.request(0);
         if (missed == null) {
             return firstLook(place, request);
@@ -236,7 +278,7 @@ public final class Trials {
     private boolean shows(Symptom symptom, UnaryOperator<RunRequest> form) {
         TargetTrial before = symptom.trial();
         RunRequest request = form.apply(before.place().request(before.shown().number()));
-        if (symptom.awaitsUser()) {
+        if (symptom.awaitsUser() || symptom.part().isOfState()) {
             return true;
         }
         if (before.measured().sample().queued() && request.hasSpareCapacity()) {

@@ -1,4 +1,8 @@
 package dsqlsim.assess.remedy;
+import dsqlsim.report.StateRank;
+import dsqlsim.report.CommitMeans;
+import dsqlsim.report.SettledState.StateChange;
+import dsqlsim.report.PooledState;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.matrix.CellMeasurement.ObjectivePart;
@@ -31,6 +35,10 @@ import java.util.Optional;
 public record FindingCause(String kind, String title) {
     public static final String CONTENTION = "contention";
     private static final String UNCONFIRMED = "unconfirmed";
+
+    /** Requests often queue for a pool of which this share is busy. */
+    private static final double BUSY_POOL = 0.7;
+
     private static final String SYNC_STRICT = "self-managed.sync-strict";
 
     /** Returns what the run recorded for a symptom without a successful experiment. */
@@ -40,6 +48,9 @@ public record FindingCause(String kind, String title) {
         }
         if (symptom.isUnverified()) {
             return new FindingCause("not-verified", "The run cannot verify the objective");
+        }
+        if (symptom.part().isOfState()) {
+            return ofState(symptom);
         }
         if (symptom.losesData()) {
             return new FindingCause(
@@ -71,6 +82,9 @@ public record FindingCause(String kind, String title) {
         if (symptom.awaitsImportCheck()) {
             RunDoubt doubt = symptom.evidence().importDoubt();
             return of(doubt.kind(), Words.capitalized(doubt.reason()));
+        }
+        if (symptom.part().isOfState()) {
+            return symptom.worstState().map(_ -> ofState(symptom));
         }
         if (symptom.lostOnlyRegion()) {
             return of("single-region", "The database has no second region");
@@ -107,6 +121,36 @@ public record FindingCause(String kind, String title) {
         return recorded(symptom);
     }
 
+    /** Names the cause of a missed limit on aborts or latency, from the figures of the workload before and after the failure. */
+    private static FindingCause ofState(Symptom symptom) {
+        if (symptom.isContention()) {
+            return new FindingCause(CONTENTION, "Transactions conflict on hot rows");
+        }
+        Optional<PooledState> worst = symptom.worstState();
+        if (symptom.trial().measured().states().stream()
+                .anyMatch(each -> each.normal() && each.latencyVerdict() == Verdict.MISSED)) {
+            return new FindingCause("normal-latency", "Transactions are too slow in normal operation");
+        }
+        StateChange change = worst.flatMap(state -> Optional.ofNullable(symptom.effect().detail().settled())
+                        .flatMap(each -> each.of(state.workload())))
+                .orElse(null);
+        if (change != null
+                && change.pool() != null
+                && change.after().connections() != null
+                && change.after().connections() > BUSY_POOL * change.pool()) {
+            return new FindingCause("full-pool", "Transactions wait for a connection");
+        }
+        CommitMeans commits = change == null ? null : CommitMeans.orMedians(change);
+        return commits != null
+                        && commits.before() != null
+                        && commits.after() != null
+                        && commits.after() > StateRank.LATENCY_RATIO * commits.before()
+                ? new FindingCause("slower-commits", symptom.isRegional()
+                        ? "Commits wait for a more distant region"
+                        : "Commits take longer after the failure")
+                : new FindingCause("slow-transactions", "Transactions take too long in the state after the failure");
+    }
+
     /** Returns the longest phase in the words of the run; empty if it shows only that requests were not served. */
     public static Optional<FindingCause> recorded(Symptom symptom) {
         return RecoveryPhase.of(symptom.evidence().cause())
@@ -137,6 +181,12 @@ public record FindingCause(String kind, String title) {
         sentences.add("Case: " + trial.target().label() + ".");
         if (worst.part() == ObjectivePart.DUPLICATES) {
             return String.join(" ", sentences) + " The file expects no duplicates.";
+        }
+        if (worst.worstState().isPresent()) {
+            worst.effect().detail().missed().stream()
+                    .filter(each -> each.limit().objective())
+                    .forEach(each -> sentences.add("Missed " + each.text() + "."));
+            return String.join(" ", sentences);
         }
         if (trial.share().met() > 0 && trial.share().runs() > 1) {
             sentences.add("The objective was " + trial.share().text().replace(RunShare.MARGINAL + ": ", "")

@@ -66,6 +66,8 @@ public final class Remedies {
         return switch (symptom.part()) {
             case PLACEMENT -> List.of(new ApplicationStandby());
             case DUPLICATES -> List.of(_ -> List.of(UnknownCommits.STOP));
+            case ABORTS -> List.of(new SpreadHotRow());
+            case LATENCY -> List.of(new ShorterBackoff(), new LargerPool(), new LargerInstance(), new SpreadHotRow());
             case RTO, RPO ->
                 Stream.concat(UsualSetting.ALL.stream(), ALL.stream()).toList();
         };

@@ -98,6 +98,9 @@ public final class ServeScenario {
         if (scenario.around().cache() != null) {
             parts.add("the cache");
         }
+        if (scenario.boundsStates()) {
+            parts.add("the objectives' limits on aborts and latency");
+        }
         if (!scenario.failureObjectives().isEmpty()) {
             parts.add("the objectives of single failures");
         }
