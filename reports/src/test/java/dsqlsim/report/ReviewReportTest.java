@@ -21,9 +21,6 @@ import dsqlsim.report.ReviewResult.ReviewedDesign;
 import dsqlsim.report.RiskResult.BoundedFigure;
 import dsqlsim.report.RiskResult.FailureSource;
 import dsqlsim.report.RunResult.ScenarioSource;
-import dsqlsim.report.SettledState.SettledStatus;
-import dsqlsim.report.SettledState.StateChange;
-import dsqlsim.report.SettledState.StateFigures;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,7 +53,8 @@ class ReviewReportTest {
         long inDoubt = 2;
         Map<String, Double> parts = Map.of();
         Double database;
-        SettledState settled;
+        DecidingWait wait;
+        List<MatrixCell> cases = List.of();
         List<AssessmentFinding> findings = new ArrayList<>();
         RunExtremes extremes;
         List<String> assumed = List.of();
@@ -67,6 +65,7 @@ class ReviewReportTest {
         List<DesignPart> design = List.of();
         List<StatedKey> keys = List.of();
         String instances;
+        String witness;
         Double leastCost;
         String priceRegion = "us-east-1";
 
@@ -101,7 +100,7 @@ class ReviewReportTest {
             TransactionToll toll = new TransactionToll(10L, 0L, inDoubt, duplicates);
             ServiceRecovery both = database == null ? null : new ServiceRecovery(List.of(), 55.0, database, null, null);
             EffectDetail detail = new EffectDetail(
-                    false, both, null, toll, null, null, false, extremes, null, null, settled, null, null, null, null);
+                    false, both, null, toll, null, null, false, extremes, null, null, null, null, null, null, wait);
             FailureEffect effect = new FailureEffect(
                     55.0, 55.0, null, 200, 0.0, parts, null, new ServiceCurve(0, 1, List.of(1.0)), detail);
             MatrixCell cell = new MatrixCell(
@@ -132,7 +131,7 @@ class ReviewReportTest {
                     ARCHITECTURE,
                     verdict,
                     List.of("eu-west-1"),
-                    null,
+                    witness,
                     List.of(),
                     List.of(clients),
                     List.of(),
@@ -149,7 +148,8 @@ class ReviewReportTest {
                     instances,
                     keys,
                     priceRegion,
-                    leastCost, null);
+                    leastCost,
+                    cases);
             return new AssessmentResult(
                     AssessmentResult.FORMAT,
                     new ScenarioSource("ledger", null, "0", name + ".yaml"),
@@ -312,8 +312,8 @@ class ReviewReportTest {
     }
 
     private static MatrixCell regionLost(Verdict verdict, boolean recovers, double lossSeconds) {
-        EffectDetail detail =
-                new EffectDetail(!recovers, null, null, null, null, null, false, null, null, null, null, null, null, null, null);
+        EffectDetail detail = new EffectDetail(
+                !recovers, null, null, null, null, null, false, null, null, null, null, null, null, null, null);
         Double rto = recovers ? (Double) 50.0 : null;
         FailureEffect effect = new FailureEffect(
                 rto, rto, null, 200, lossSeconds, Map.of(), null, new ServiceCurve(0, 1, List.of(1.0)), detail);
@@ -423,7 +423,7 @@ class ReviewReportTest {
         cheap.parts = phases(30, 25);
         cheap.database = 30.0;
         String page = page(today, cheap);
-        assertThat(page).containsOnlyOnce("<figure>").containsPattern("</table></div>\\s*<figure>");
+        assertThat(page).containsOnlyOnce("<figure>").containsSubsequence("</table>", "<figure>");
         // The longest downtime, 120 s, takes 88 % of the track.
         assertThat(marks(page, "part p0")).containsExactly("0.0;11.0", "0.0;22.0");
         assertThat(marks(page, "part p1")).containsExactly("11.0;29.3", "22.0;18.3");
@@ -447,7 +447,7 @@ class ReviewReportTest {
         assertThat(marks(page, "open")).containsExactly("0.0;100.0");
         assertThat(plain(page))
                 .containsSubsequence(
-                        "Region lost: downtime by phase", "the database has no second region", "cheap not tested");
+                        "Downtime by phase. Region lost", "the database has no second region", "cheap not tested");
     }
 
     @Test
@@ -462,17 +462,21 @@ class ReviewReportTest {
     @Test
     void eachCellLinksToItsEvidence() {
         cheap.parts = phases(5, 50);
+        cheap.wait = new DecidingWait("dns", null, "aurora.dns-ttl", "30s");
         today.region = regionLost(Verdict.MISSED, true, 0);
         today.failure = "it's mine";
         String page = page(today, cheap);
-        assertThat(Pattern.compile("href=\"#(evidence-[^\"]*)").matcher(page).results())
-                .hasSize(3)
+        assertThat(Pattern.compile("href=\"#((evidence|cell)-[^\"]*)")
+                        .matcher(page)
+                        .results())
+                .hasSize(6)
                 .allSatisfy(each -> assertThat(page).containsOnlyOnce("id=\"" + each.group(1) + "\""));
         assertThat(plain(page))
                 .contains("--rto 1m --only 'it'''s mine' --until matrix")
                 .containsSubsequence(
-                        "Zone lost: PASS, 55 s. Worst target: eu-west-1a lost; met in 2 of 2 runs.",
+                        "cheap, Zone lost: PASS, back in 55 s. Back to the table Target: eu-west-1a lost; met in 2 of 2 runs.",
                         "clients follow stale DNS answers",
+                        "Setting of the longest wait: aurora.dns-ttl = 30s.",
                         "Unstated values: DNS TTL (60 s, routing.dns-ttl).",
                         "dsqlsim assess design.yaml --seed 1 --rto 1m --only zone --until matrix ");
     }
@@ -497,7 +501,8 @@ class ReviewReportTest {
         other.waitsFor("The TTL is too long", "dns", "routing.dns-ttl");
         slow.waitsFor("The recovery waits for an operator", "decide", "compare.decision-time");
         assertThat(AssessmentReport.summary(review(today, other)).head().answer())
-                .startsWith(EVERY_DESIGN + " misses 'Zone lost': clients follow stale DNS answers. No design");
+                .startsWith(EVERY_DESIGN
+                        + " misses 'Zone lost': clients follow stale DNS answers. They pass the same failures.");
         today.assumed = List.of("DNS TTL (60 s): passes a screening at 1 s");
         assertSays(
                 review(today, other),
@@ -508,19 +513,72 @@ class ReviewReportTest {
                 .startsWith("No design is recommended.");
     }
 
-    private static SettledState commits(double before, double after) {
-        StateFigures figures = new StateFigures(100, 0.0, before, before, 1.0, 1.0);
-        StateChange change = new StateChange("app", 10, figures, figures, new CommitMeans(before, after));
-        return new SettledState(SettledStatus.SETTLED, 60, 120, List.of(change));
+    /** Gives a design the loss of some regions, each with the p99 that follows it. The first one is the worst target. */
+    private static void loses(Candidate design, Verdict verdict, Object... regionsAndLatencies) {
+        design.cases = new ArrayList<>();
+        MatrixCell plain = regionLost(verdict, true, 0);
+        for (int i = 0; i < regionsAndLatencies.length; i += 2) {
+            List<PooledState> states = List.of(
+                    new PooledState("app", true, 500, 0.02, 0.0, null, null),
+                    new PooledState("app", false, 500, (Double) regionsAndLatencies[i + 1], 0.0, null, null));
+            FailureEffect effect =
+                    plain.effect().with(0.0, null, plain.effect().detail().withStates(states, List.of()));
+            String target = regionsAndLatencies[i] + " lost";
+            design.cases.add(new MatrixCell(
+                    "region",
+                    ARCHITECTURE,
+                    "zone",
+                    verdict,
+                    "",
+                    target,
+                    List.of(),
+                    effect,
+                    2,
+                    2,
+                    null,
+                    null,
+                    List.of()));
+        }
+        design.region = design.cases.getFirst();
     }
 
     @Test
-    void theTableHasTheCommitLatencyAfterALossIfItChanges() {
-        today.settled = commits(0.002, 0.0023);
-        cheap.settled = commits(0.02, 0.021);
-        assertThat(formats(review(today, cheap))).noneMatch(each -> each.contains("Commit latency mean"));
-        cheap.settled = commits(0.02, 0.0685);
-        assertSays(review(today, cheap), "Commit latency mean", "2 ms / 2.3 ms", "20 ms / 68.5 ms");
+    void eachLostRegionHasItsOwnRowAndTheHeadlineNamesAFasterDesign() {
+        Candidate ohio = new Candidate("ohio", Verdict.MET, 50);
+        Candidate oregon = new Candidate("oregon", Verdict.MET, 50);
+        ohio.witness = "us-east-2";
+        oregon.witness = "us-west-2";
+        loses(ohio, Verdict.MET, "us-east-1", 0.15, "us-east-2", 0.06);
+        loses(oregon, Verdict.MET, "us-east-1", 0.023, "us-west-2", 0.108);
+
+        assertSays(
+                review(ohio, oregon),
+                "Recommended: ohio. It is listed first, and meets the objectives. 'oregon' also passes, and is faster"
+                        + " after its worst loss (p99 108 ms instead of 150 ms).",
+                "Region lost: us-east-1",
+                "Region lost: the witness",
+                "Latency and aborts",
+                "Normal operation",
+                "Region lost: us-east-1",
+                "p99 150 ms",
+                "p99 23 ms",
+                "Region lost: the witness",
+                "p99 60 ms",
+                "p99 108 ms",
+                "us-west-2");
+    }
+
+    @Test
+    void theHeadlineNamesACheaperDesignAndHowFailingDesignsDiffer() {
+        assertSays(review(costly, cheap), "Recommended: costly.", "'cheap' also passes, and is cheaper ($400 a month");
+
+        Candidate other = new Candidate("other", Verdict.MISSED, 500);
+        today.waitsFor("Clients follow stale DNS answers", "dns", "routing.dns-ttl");
+        other.waitsFor("The TTL is too long", "dns", "routing.dns-ttl");
+        today.region = regionLost(Verdict.MISSED, false, 0);
+        other.region = regionLost(Verdict.MET, true, 0);
+        assertThat(AssessmentReport.summary(review(today, other)).head().answer())
+                .contains(EVERY_DESIGN, "Only 'other' passes 'Region lost'.");
     }
 
     @Test

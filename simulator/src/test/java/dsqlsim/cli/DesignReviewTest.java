@@ -108,7 +108,7 @@ class DesignReviewTest {
         assertThat(assess(REVIEW)).isEqualTo(1);
         assertThat(folder.resolve("out/review.html"))
                 .content()
-                .containsSubsequence("Server lost: downtime by phase", "DNS update", "DNS update");
+                .containsSubsequence("Downtime by phase. Server lost", "DNS update", "DNS update");
         for (String design : List.of("slow", "fast")) {
             try (Stream<Path> stored = Files.walk(folder.resolve("out/" + design + "/runs"))) {
                 assertThat(stored.map(each -> each.getFileName().toString()))

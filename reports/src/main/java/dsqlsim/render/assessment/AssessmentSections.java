@@ -86,11 +86,19 @@ public final class AssessmentSections {
                 first.picture(),
                 options.fix(ROOM),
                 page ? matrix : first.inputs(),
+                states(!page),
                 omitted(true),
                 first.assumed(ROOM),
                 AnnualDowntime.section(result.own())));
         folded.forEach(each -> sections.add(each.collapsed()));
         return new ComposedReport(head(DatabaseName.inFull(result)), sections);
+    }
+
+    /** Returns the table of latency and aborts; an empty section unless an objective limits them. */
+    private Section states(boolean oneLine) {
+        return result.objectives().stream().anyMatch(each -> each.aborts() != null || each.latency() != null)
+                ? new StateRows(ReviewColumn.of(result), oneLine).section()
+                : new Section("settled", "", List.of());
     }
 
     /** Returns true if an assessment is shown as a review of its architectures. */
@@ -127,6 +135,7 @@ public final class AssessmentSections {
                         first.picture(),
                         options.fix(room),
                         MatrixSections.withFix(result, options.cells()),
+                        states(false),
                         omitted(room > 1),
                         first.inputs(),
                         new Section("again", "", end)));

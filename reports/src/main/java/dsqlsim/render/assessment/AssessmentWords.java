@@ -177,7 +177,7 @@ public final class AssessmentWords {
     }
 
     /** Returns false if only other limits than the RTO are missed. */
-    private static boolean leadsWithDowntime(FailureEffect effect) {
+    static boolean leadsWithDowntime(FailureEffect effect) {
         return effect.detail().missed().isEmpty() || misses(effect, LimitForm.RTO);
     }
 

@@ -9,6 +9,8 @@ import dsqlsim.render.drawing.Svg;
 import dsqlsim.report.AssessmentResult.AssessmentFinding;
 import dsqlsim.report.AssessmentResult.DecidingFact;
 import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.MissedLimit;
+import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.words.PhaseClause;
 import dsqlsim.words.Tone;
@@ -30,40 +32,46 @@ record CellEvidence(List<ReviewColumn> columns) {
                 columns.stream().map(this::design).toList());
     }
 
-    /** Returns markup in which a text links to the evidence of a cell. */
-    String link(ReviewColumn column, MatrixCell cell, String text) {
-        return "<a href=\"#" + anchor(column, cell) + "\">" + Svg.escaped(text) + "</a> ";
+    /** Returns markup in which a text of the table links to the evidence of its case. */
+    String link(ReviewRow row, ReviewColumn column, String text) {
+        String key = key(row, column);
+        return "<a id=\"cell-" + key + "\" href=\"#evidence-" + key + "\">" + Svg.escaped(text) + "</a> ";
     }
 
     /** An anchor has only numbers, because the user chooses the names of designs and faults. */
-    private String anchor(ReviewColumn column, MatrixCell cell) {
-        return "evidence-" + (columns.indexOf(column) + 1) + "-"
-                + (column.cells().indexOf(cell) + 1);
+    private String key(ReviewRow row, ReviewColumn column) {
+        return (columns.indexOf(column) + 1) + "-" + (ReviewRow.of(columns).indexOf(row) + 1);
     }
 
     private Section design(ReviewColumn column) {
         List<ReportBlock> blocks = new ArrayList<>();
-        for (MatrixCell cell : column.cells()) {
-            if (cell.effect() != null) {
-                String title = column.title(cell) + ": " + AssessmentWords.status(cell) + ", "
-                        + AssessmentWords.downtimePhrase(AssessmentWords.shown(cell)) + ".";
-                String heading = "<b id=\"" + anchor(column, cell) + "\">" + Svg.escaped(title) + "</b> ";
+        for (ReviewRow row : ReviewRow.of(columns)) {
+            row.cell(column).filter(each -> each.effect() != null).ifPresent(cell -> {
+                String title = column.name() + ", " + row.title() + ": " + AssessmentWords.status(cell) + ", "
+                        + AssessmentWords.effect(AssessmentWords.shown(cell)) + ".";
+                String key = key(row, column);
+                String heading = "<b id=\"evidence-" + key + "\">" + Svg.escaped(title)
+                        + "</b> <a class=\"back\" href=\"#cell-" + key + "\">Back to the table</a> ";
                 blocks.add(ReportText.drawn(title, heading)
                         .then(Tone.PLAIN, AssessmentWords.units(String.join(" ", sentences(column, cell))))
                         .then(Tone.SOFT, AssessmentWords.units(String.join(" ", inputs(column, cell))))
                         .only(Importance.DETAIL));
                 blocks.add(new CommandToRepeat(command(column, cell)));
-            }
+            });
         }
         return new Section("design", column.name(), blocks);
     }
 
     private static List<String> sentences(ReviewColumn column, MatrixCell cell) {
-        List<String> sentences = new ArrayList<>(List.of("Worst target: " + AssessmentWords.details(cell) + "."));
+        List<String> sentences = new ArrayList<>(List.of("Target: " + AssessmentWords.details(cell) + "."));
+        AssessmentWords.objective(column.result().objectives(), cell)
+                .ifPresent(each -> sentences.add("Objective: " + each + "."));
         if (!AssessmentWords.misses(cell).isEmpty()) {
             sentences.add(Words.capitalized(AssessmentWords.misses(cell)) + ".");
         }
-        List<AssessmentFinding> findings = column.findings(cell);
+        List<AssessmentFinding> findings = column.findings(cell).stream()
+                .filter(each -> AssessmentWords.isUnmet(cell) && concerns(each, cell))
+                .toList();
         findings.forEach(each -> sentences.add("Finding " + each.number() + ": " + each.title() + "."));
         Map<String, Double> parts = cell.effect().parts();
         if (!parts.isEmpty()
@@ -78,7 +86,20 @@ record CellEvidence(List<ReviewColumn> columns) {
                             .map(each -> " (" + each + ")")
                             .orElse("") + ".");
         }
+        DecidingWait wait = cell.effect().detail().waitedFor();
+        if (wait != null && wait.setting() != null) {
+            sentences.add("Setting of the longest wait: " + wait.setting()
+                    + (wait.value() == null ? "" : " = " + wait.value()) + ".");
+        }
         return sentences;
+    }
+
+    /** A finding names failures, but it need not concern each of their targets. */
+    private static boolean concerns(AssessmentFinding finding, MatrixCell cell) {
+        List<MissedLimit> missed = cell.effect().detail().missed();
+        return missed.isEmpty()
+                || missed.stream().anyMatch(each -> each.limit().objective())
+                || !List.of("aborts", "latency").contains(finding.objective());
     }
 
     private static List<String> inputs(ReviewColumn column, MatrixCell cell) {

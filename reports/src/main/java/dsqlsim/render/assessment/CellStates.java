@@ -12,7 +12,6 @@ import dsqlsim.report.SettledState.SettledStatus;
 import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.StateRank;
 import dsqlsim.text.Figures;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -95,27 +94,6 @@ final class CellStates {
                         || (both.service() != null && 2 * both.database() > both.service())
                 ? ""
                 : "the database alone is back in " + AssessmentWords.time(both.database()) + ", and ";
-    }
-
-    /** Returns the workload whose commit latency changes most after a lost zone or region; empty without a steady state under the fault. */
-    static Optional<StateChange> commitsAfterLoss(MatrixCell cell) {
-        return stateOf(cell).stream()
-                .filter(each -> each.status() == SettledStatus.SETTLED
-                        && List.of("zone", "region").contains(cell.disruption()))
-                .flatMap(each -> each.workloads().stream())
-                .filter(each -> CommitMeans.orMedians(each).before() != null
-                        && CommitMeans.orMedians(each).after() != null)
-                .max(Comparator.comparing(CellStates::hasOtherLatency)
-                        .thenComparingDouble(each -> CommitMeans.orMedians(each).after()
-                                - CommitMeans.orMedians(each).before()));
-    }
-
-    /** Returns true if the commit latency of a workload that commits in both states differs by more than chance explains. */
-    static boolean hasOtherLatency(StateChange change) {
-        CommitMeans means = CommitMeans.orMedians(change);
-        return !AssessmentWords.isSameLatency(means.after() - means.before())
-                && Math.max(means.before(), means.after())
-                        > StateRank.LATENCY_RATIO * Math.min(means.before(), means.after());
     }
 
     /** Returns the worst workload of a row before and after the failure; empty without both abort rates. */

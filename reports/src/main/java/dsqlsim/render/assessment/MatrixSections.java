@@ -120,7 +120,7 @@ final class MatrixSections {
                                 toll -> toll.lost() != null
                                         ? AssessmentWords.about(toll.lost())
                                         : AssessmentWords.mostAtRisk(each.effect()) == null
-                                                ? "all"
+                                                ? "data unavailable"
                                                 : unmeasured(each.effect().dataLoss())))
                 .figure(
                         "Commits in doubt",

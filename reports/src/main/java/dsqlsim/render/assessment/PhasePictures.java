@@ -10,10 +10,8 @@ import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
-import dsqlsim.report.PassStatus;
 import dsqlsim.report.StatedObjective;
 import dsqlsim.vocabulary.RecoveryPhase;
-import dsqlsim.words.FailureNames;
 import dsqlsim.words.PhaseClause;
 import dsqlsim.words.Tone;
 import dsqlsim.words.Words;
@@ -38,13 +36,13 @@ final class PhasePictures {
     private static final double OBJECTIVE_RATIO = 10;
 
     private final List<ReviewColumn> columns;
-    private final String row;
+    private final ReviewRow row;
     private final Map<String, Integer> colours = new LinkedHashMap<>();
     private final Optional<Double> objectiveSeconds;
     private final double scaleSeconds;
 
     /** A phase has the colour of its place in {@code pagePhases}, unless another phase of this picture has taken it. */
-    private PhasePictures(List<ReviewColumn> columns, String row, List<String> pagePhases) {
+    private PhasePictures(List<ReviewColumn> columns, ReviewRow row, List<String> pagePhases) {
         this.columns = columns;
         this.row = row;
         for (String id : phaseIds(columns, List.of(row))) {
@@ -56,11 +54,11 @@ final class PhasePictures {
         }
         objectiveSeconds = columns.stream()
                 .flatMap(column ->
-                        column.cell(row).flatMap(each -> AssessmentWords.stated(column.result(), each)).stream())
+                        row.cell(column).flatMap(each -> AssessmentWords.stated(column.result(), each)).stream())
                 .map(StatedObjective::rto)
                 .filter(Objects::nonNull)
                 .findFirst();
-        double longest = ReviewColumn.cells(columns, row).stream()
+        double longest = row.cells(columns).stream()
                 .mapToDouble(each -> Math.max(
                         downtime(each).is(ExtentKind.UNTIL_REPAIR)
                                 ? 0
@@ -73,14 +71,16 @@ final class PhasePictures {
 
     /** Returns a picture of each failure in which some design has downtime, and their explanation. */
     static List<ReportBlock> of(List<ReviewColumn> columns) {
-        List<String> rows = ReviewColumn.rows(columns).stream()
-                .filter(row -> ReviewColumn.cells(columns, row).stream().anyMatch(PhasePictures::hasDowntime))
+        List<ReviewRow> rows = ReviewRow.of(columns).stream()
+                .filter(row -> row.cells(columns).stream().anyMatch(PhasePictures::hasDowntime))
                 .toList();
         List<String> phases = phaseIds(columns, rows);
         List<ReportBlock> blocks = new ArrayList<>();
-        for (String row : rows) {
+        for (ReviewRow row : rows) {
             blocks.add(new Picture(
-                    row + ": downtime by phase", List.of(), () -> new PhasePictures(columns, row, phases).draw()));
+                    "Downtime by phase. " + row.title(),
+                    List.of(),
+                    () -> new PhasePictures(columns, row, phases).draw()));
         }
         if (!rows.isEmpty()) {
             String meanings = phases.stream()
@@ -97,9 +97,9 @@ final class PhasePictures {
         return blocks;
     }
 
-    private static List<String> phaseIds(List<ReviewColumn> columns, List<String> rows) {
+    private static List<String> phaseIds(List<ReviewColumn> columns, List<ReviewRow> rows) {
         return rows.stream()
-                .flatMap(row -> ReviewColumn.cells(columns, row).stream())
+                .flatMap(row -> row.cells(columns).stream())
                 .flatMap(cell -> DowntimePhase.of(cell).stream())
                 .map(DowntimePhase::id)
                 .filter(Objects::nonNull)
@@ -131,10 +131,10 @@ final class PhasePictures {
                 AssessmentWords.time(limit),
                 limit > scaleSeconds ? " (not to scale)" : "")));
         for (ReviewColumn column : columns) {
-            Optional<MatrixCell> cell = column.cell(row);
+            Optional<MatrixCell> cell = row.cell(column);
             Optional<MatrixCell> hit = cell.filter(each -> each.effect() != null);
             String value = hit.map(each -> AssessmentWords.downtimePhrase(AssessmentWords.shown(each)))
-                    .orElse(cell.isPresent() ? "no effect" : "not tested");
+                    .orElse(cell.isPresent() ? "no effect" : row.absence(column));
             html.append("<span class=\"design\">" + Svg.escaped(column.name()) + "</span>")
                     .append("<span class=\"track\" aria-hidden=\"true\">")
                     .append(hit.map(this::bar).orElse(""))
@@ -153,10 +153,10 @@ final class PhasePictures {
     }
 
     private static String tag(MatrixCell cell) {
-        PassStatus status = PassStatus.of(cell.verdict());
         return cell.verdict() == null
                 ? ""
-                : "<span class=\"tag " + status.tone().style() + "\">" + status.text() + "</span> ";
+                : "<span class=\"tag " + AssessmentWords.tone(cell).style() + "\">" + AssessmentWords.status(cell)
+                        + "</span> ";
     }
 
     private String style(DowntimePhase phase) {
@@ -210,6 +210,8 @@ final class PhasePictures {
         if (ReviewTable.exceedsRpo(column, cell)) {
             key.append("<span class=\"strong\">data loss above the RPO</span>");
         }
+        AssessmentWords.otherMisses(cell.effect())
+                .forEach(each -> key.append("<span class=\"strong\">" + Svg.escaped(each) + "</span> "));
         return key.toString();
     }
 
@@ -222,8 +224,7 @@ final class PhasePictures {
         if (cell.effect().detail().application() != null && !DesignDifferences.hasStandby(column.system())) {
             parts.add("the application has no standby");
         }
-        boolean regional = FailureNames.is(cell.failure(), "region") || FailureNames.is(cell.failure(), "partition");
-        return regional && !parts.isEmpty() ? ": " + String.join(", and ", parts) : "";
+        return ReviewRow.isRegional(cell) && !parts.isEmpty() ? ": " + String.join(", and ", parts) : "";
     }
 
     private static String entry(String style, String text) {

@@ -33,10 +33,12 @@ final class ReviewAnswer {
     private final List<ReviewColumn> columns;
     private final ReviewColumn present;
     private final Optional<ReviewColumn> recommended;
+    private final DesignAdvantages advantages;
 
     ReviewAnswer(List<ReviewColumn> columns) {
         this.columns = columns;
         this.present = columns.get(0);
+        this.advantages = new DesignAdvantages(columns);
         this.recommended = ReviewResult.recommended(columns, ReviewColumn::result, ReviewColumn::system);
     }
 
@@ -54,6 +56,7 @@ final class ReviewAnswer {
         with(Verdict.MET).stream()
                 .filter(each -> !recommended.equals(Optional.of(each)))
                 .forEach(each -> summary.add(otherPass(each)));
+        with(Verdict.MISSED).forEach(each -> stateMiss(each).ifPresent(summary::add));
         Map<String, Integer> sizes = new LinkedHashMap<>();
         columns.forEach(each -> sizes.put(each.quoted(), each.system().assumedProcessors()));
         summary.add(BilledInstances.assumption(sizes));
@@ -81,7 +84,8 @@ final class ReviewAnswer {
                         ? Tone.UNSURE
                         : with(Verdict.MISSED).isEmpty() ? Tone.PLAIN : Tone.BAD;
         return new ReportHead(
-                shared.map(each -> each.headline() + " ").orElse("")
+                shared.map(each -> each.headline() + advantages.differences() + " ")
+                                .orElse("")
                         + recommended.map(this::recommendation).orElseGet(this::noRecommendation),
                 tone,
                 "",
@@ -112,6 +116,19 @@ final class ReviewAnswer {
                         + column.quoted() + " in '" + column.title(each) + "'.");
     }
 
+    /** Returns a sentence on the latency or the abort rate by which a design misses most; empty if it misses neither. */
+    private static Optional<String> stateMiss(ReviewColumn column) {
+        return column.system().cases().stream()
+                .filter(cell -> cell.effect() != null)
+                .flatMap(cell -> cell.effect().detail().missed().stream()
+                        .filter(each -> each.limit().objective())
+                        .map(each -> Map.entry(cell, each)))
+                .max(Comparator.comparingDouble(each ->
+                        each.getValue().value() / each.getValue().limit().bound()))
+                .map(each -> column.quoted() + " fails with " + each.getKey().target() + " ("
+                        + each.getValue().text() + ").");
+    }
+
     private List<ReviewColumn> with(Verdict verdict) {
         return columns.stream()
                 .filter(each -> each.system().verdict() == verdict)
@@ -126,7 +143,7 @@ final class ReviewAnswer {
         List<ReviewColumn> best = ReviewResult.contenders(columns, ReviewColumn::result, ReviewColumn::system);
         if (!best.isEmpty()) {
             return names(columns.stream().filter(best::contains).toList())
-                    + " pass. None is recommended, because their costs overlap.";
+                    + " pass. None is recommended, because their costs overlap." + advantages.among(best);
         }
         if (with(Verdict.MET).stream().anyMatch(each -> !isExcused(each))) {
             return "No design is recommended. None is shown to do better than " + present.quoted() + ".";
@@ -146,7 +163,7 @@ final class ReviewAnswer {
         Double cost = chosen.system().cost();
         String reason;
         if (chosen.equals(present)) {
-            reason = "The present system meets";
+            reason = "It is listed first, and meets";
         } else if (others.isEmpty()) {
             reason = with(Verdict.MISSED).size() == columns.size() - 1 ? "Only it meets" : "Only it is shown to meet";
         } else if (cost == null
@@ -167,7 +184,11 @@ final class ReviewAnswer {
                         .map(each -> ", if the application " + each)
                         .orElse("")
                 + "."
-                + (staysDown(chosen).isEmpty() ? "" : " It " + staysDown(chosen) + ", where no RTO judges it.");
+                + (staysDown(chosen).isEmpty() ? "" : " It " + staysDown(chosen) + ", where no RTO judges it.")
+                + others.stream()
+                        .flatMap(other -> advantages.of(other, chosen).stream()
+                                .map(each -> " " + other.quoted() + " also passes, and " + each + "."))
+                        .collect(Collectors.joining());
     }
 
     /** Returns a phrase on the failures after which a design stays down; empty without any. */
@@ -201,6 +222,11 @@ final class ReviewAnswer {
         }
         if (!unjudged(other).isEmpty()) {
             drawbacks.add("has no verdict in " + unjudged(other));
+        }
+        if (drawbacks.isEmpty()
+                && !isExcused(other)
+                && recommended.flatMap(each -> advantages.of(other, each)).isPresent()) {
+            return ""; // The headline has it.
         }
         return other.quoted()
                 + (isExcused(other)

@@ -133,6 +133,21 @@ record ReviewColumn(String name, String folder, AssessmentResult result, Assesse
                 .toList();
     }
 
+    /** Returns the cell of each target of a failure. An older result has only the worst one. A drill's miss belongs to that target. */
+    List<MatrixCell> cases(String title) {
+        return cell(title)
+                .map(whole -> {
+                    List<MatrixCell> all = system.cases().stream()
+                            .filter(each -> each.failure().equals(whole.failure()))
+                            .map(each -> each.target().equals(whole.target()) && each.verdict() != whole.verdict()
+                                    ? each.missed()
+                                    : each)
+                            .toList();
+                    return all.isEmpty() ? List.of(whole) : all;
+                })
+                .orElse(List.of());
+    }
+
     Optional<MatrixCell> cell(String title) {
         return cells().stream().filter(each -> title(each).equals(title)).findFirst();
     }

@@ -31,6 +31,26 @@ public final class ReviewSections {
     /** A folded section has room for every line of a fix. */
     private static final int FOLDED_ROOM = 1_000;
 
+    private static final List<Map.Entry<String, String>> TERMS = List.of(
+            Map.entry("p99", "99 % of the successful transactions take at most this long, including their retries."),
+            Map.entry("Aborts", "The share of attempts that the database aborts, usually for a write conflict."),
+            Map.entry("Witness", "A region that stores DSQL's journal and votes on commits, but serves no clients."),
+            Map.entry("Database, below a downtime", "The downtime of the database alone, without the application."),
+            Map.entry(
+                    "Screened",
+                    "The target met its objective in one run. The runs ended, because another target failed."),
+            Map.entry("Commits in doubt", "Their clients never learn whether they took effect."),
+            Map.entry(
+                    "Can commit twice",
+                    "Clients retry commits in doubt, so a transaction can take effect twice. Duplicates counts those that did."),
+            Map.entry(
+                    "CHECK",
+                    "A verdict rests on a value that the file does not state. Find the real value, and state it."),
+            Map.entry(
+                    "Health probe",
+                    "A deep probe also queries the database. A shallow one tests only the application."),
+            Map.entry("uniform(A, B)", "Each run takes a random time between A and B."));
+
     private final List<ReviewColumn> columns;
     private final ReviewAnswer answer;
 
@@ -69,10 +89,8 @@ public final class ReviewSections {
                 warnings.stream()
                         .map(each -> new ReportText(Tone.STRONG, each.sentence()))
                         .toList()));
-        sections.addAll(List.of(conditions(), comparison(!page)));
-        if (!page) {
-            sections.add(phases(true));
-        }
+        sections.addAll(List.of(conditions(), comparison(!page), new StateRows(columns, !page).section()));
+        sections.addAll(List.of(page ? new Section("pictures", "", PhasePictures.of(columns)) : phases(true), terms()));
         sections.add(FirstPage.titleBlock(
                 columns.stream()
                         .filter(ReviewColumn::isOwn)
@@ -90,7 +108,8 @@ public final class ReviewSections {
 
     ComposedReport summary(List<Section> advice, String reproduce) {
         Section differences = differences(false);
-        List<Section> sections = new ArrayList<>(List.of(conditions(), comparison(false), phases(false)));
+        List<Section> sections = new ArrayList<>(
+                List.of(conditions(), comparison(false), new StateRows(columns, false).section(), phases(false)));
         sections.add(differences.blocks().get(0).isEmpty() ? inputs() : differences);
         sections.add(designs());
         sections.addAll(advice);
@@ -105,9 +124,9 @@ public final class ReviewSections {
 
     private Section comparison(boolean oneLine) {
         List<String> notes = new ArrayList<>(List.of(
-                "Each failure has its downtime (RTO) and its data loss (RPO). A PASS shows the worst run that met the"
+                "Each cell has the downtime (RTO) and the data loss (RPO) of one target. A PASS shows the worst run that met the"
                         + " objective. A FAIL can rest on two runs, so it may also miss its other limit.",
-                "The abort rate and each count are the highest of any failure. Latency is measured in normal operation, unless its row names a failure.",
+                "Each count is the highest of any failure. The commit latency is that of normal operation.",
                 prices() + "Costs omit the application, its standby and the migration."));
         if (columns.stream().anyMatch(each -> MatrixLines.isScaled(each.cells()))) {
             notes.add("Some figures come from a scale model with a smaller load; --full simulates the real one.");
@@ -119,11 +138,23 @@ public final class ReviewSections {
                             .toList()) + ".");
         }
         List<ReportBlock> blocks = new ArrayList<>(List.of(ReviewTable.of(columns, oneLine)));
-        blocks.addAll(PhasePictures.of(columns));
         blocks.add(new ReportText(Tone.SOFT, String.join(" ", notes)));
         blocks.addAll(
                 shared(each -> AnnualDowntime.rates(each.system()).stream().toList()));
         return new Section("comparison", "", blocks);
+    }
+
+    private static Section terms() {
+        return new Section(
+                "terms",
+                "Terms",
+                "",
+                List.of(new Points(
+                        TERMS.stream()
+                                .map(each -> new ReportText(Tone.STRONG, each.getKey() + ":")
+                                        .then(Tone.PLAIN, each.getValue()))
+                                .toList(),
+                        Integer.MAX_VALUE)));
     }
 
     /** Returns a sentence for each source of prices, each followed by a space. */

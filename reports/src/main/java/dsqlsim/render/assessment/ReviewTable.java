@@ -4,18 +4,14 @@ import dsqlsim.render.document.ComposedReport.ReportText;
 import dsqlsim.render.document.ReportTable;
 import dsqlsim.render.document.ReportTable.CellKind;
 import dsqlsim.render.document.TableOf;
-import dsqlsim.render.summary.StateReport;
 import dsqlsim.report.AssessmentResult.AssessedArchitecture;
 import dsqlsim.report.AssessmentResult.DecidingFact;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.AssessmentResult.MatrixCell;
 import dsqlsim.report.AssessmentResult.TransactionType;
-import dsqlsim.report.CommitMeans;
 import dsqlsim.report.EffectDetail.TransactionToll;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
-import dsqlsim.report.PassStatus;
-import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.StatedObjective;
 import dsqlsim.report.Verdict;
 import dsqlsim.text.Figures;
@@ -29,7 +25,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The one table of a review. It has a column for each design, a row for each failure, and then the figures of the whole design. */
+/** The main table of a review. It has a column for each design, a row for each case, and then the figures of the whole design. */
 final class ReviewTable {
     /** A row of a table that has a column for each design. */
     record DesignRow(ReportText title, Function<ReviewColumn, ReportText> cell) {}
@@ -55,21 +51,23 @@ final class ReviewTable {
                 && columns.stream().map(product).distinct().count() > 1) {
             table.add("Database", product);
         }
-        ReviewColumn.rows(columns).forEach(table::addFailure);
+        ReviewRow.of(columns).forEach(table::addFailure);
         table.addFigures();
         return sideBySide("Designs side by side", "", columns, table.rows);
     }
 
     /** Returns the phases of each downtime, for the formats that have no pictures. */
     static ReportTable phases(List<ReviewColumn> columns, boolean oneLine) {
-        List<DesignRow> rows = ReviewColumn.rows(columns).stream()
-                .filter(row -> ReviewColumn.cells(columns, row).stream()
+        List<DesignRow> rows = ReviewRow.of(columns).stream()
+                .filter(row -> row.cells(columns).stream()
                         .anyMatch(each -> !DowntimePhase.of(each).isEmpty()))
-                .map(row -> new DesignRow(new ReportText(row), column -> {
-                    List<String> phases = column.cell(row).map(DowntimePhase::of).orElse(List.of()).stream()
-                            .map(each -> AssessmentWords.time(each.seconds()) + " " + each.label())
-                            .collect(Collectors.toCollection(ArrayList::new));
-                    column.cell(row).flatMap(DowntimePhase::shorterRun).ifPresent(each -> phases.add("(" + each + ")"));
+                .map(row -> new DesignRow(new ReportText(row.title()), column -> {
+                    List<String> phases = new ArrayList<>();
+                    row.cell(column).ifPresent(cell -> {
+                        DowntimePhase.of(cell)
+                                .forEach(each -> phases.add(AssessmentWords.time(each.seconds()) + " " + each.label()));
+                        DowntimePhase.shorterRun(cell).ifPresent(each -> phases.add("(" + each + ")"));
+                    });
                     return entries(phases.isEmpty() ? List.of(Figures.NONE) : phases, oneLine);
                 }))
                 .toList();
@@ -96,6 +94,10 @@ final class ReviewTable {
     }
 
     private ReportText lines(ReportText first, List<String> further) {
+        return lines(first, further, oneLine);
+    }
+
+    static ReportText lines(ReportText first, List<String> further, boolean oneLine) {
         if (oneLine && !further.isEmpty()) {
             return first.then(Tone.SOFT, "(" + String.join("; ", further) + ")");
         }
@@ -106,7 +108,8 @@ final class ReviewTable {
         return all;
     }
 
-    private void addFailure(String title) {
+    private void addFailure(ReviewRow row) {
+        String title = row.failure();
         Optional<String> objective = columns.stream()
                 .flatMap(
                         column -> column
@@ -115,15 +118,14 @@ final class ReviewTable {
                                         column.result().objectives(), each))
                                 .stream())
                 .findFirst();
-        boolean targetsDiffer = ReviewColumn.differ(columns, title);
         rows.add(new DesignRow(
-                lines(new ReportText(Tone.STRONG, title), List.of(objective.orElse("no objective"))),
-                column -> column.cell(title)
-                        .map(each -> failure(column, each, objective.isPresent(), targetsDiffer))
-                        .orElse(new ReportText(Tone.SOFT, "not tested"))));
+                lines(new ReportText(Tone.STRONG, row.title()), List.of(objective.orElse("no objective"))),
+                column -> row.cell(column)
+                        .map(each -> failure(row, column, each, objective.isPresent()))
+                        .orElse(new ReportText(Tone.SOFT, row.absence(column)))));
     }
 
-    private ReportText failure(ReviewColumn column, MatrixCell cell, boolean hasObjective, boolean withTarget) {
+    private ReportText failure(ReviewRow row, ReviewColumn column, MatrixCell cell, boolean hasObjective) {
         if (cell.effect() == null) {
             return new ReportText(Tone.SOFT, "no effect");
         }
@@ -131,9 +133,7 @@ final class ReviewTable {
         String downtime = AssessmentWords.downtimePhrase(effect);
         String loss = AssessmentWords.atRisk(effect, true).orElse("no loss");
         List<String> further = new ArrayList<>(List.of(exceedsRpo(column, cell) ? loss + " > RPO" : loss));
-        if (withTarget) {
-            further.add(cell.target());
-        }
+        row.target(column, cell).ifPresent(further::add);
         Extent worst = AssessmentWords.worst(effect);
         AssessmentWords.databaseDowntime(cell)
                 .filter(each -> worst.is(ExtentKind.UNTIL_REPAIR) || each < DATABASE_SHARE * worst.seconds())
@@ -149,14 +149,47 @@ final class ReviewTable {
                 further.add("rests on the unstated " + Words.listed(facts));
             }
         }
-        DrillSections.figures(column.result(), cell).ifPresent(further::add);
+        if (column.cell(row.failure()).orElseThrow().target().equals(cell.target())) {
+            DrillSections.figures(column.result(), cell).ifPresent(further::add);
+        }
+        if (row.place() == null) {
+            further.addAll(worseTargets(column.cases(row.failure()), effect));
+        }
         if (cell.verdict() == null && hasObjective) {
             further.add("not judged");
         }
-        PassStatus status = PassStatus.of(cell.verdict());
-        ReportText figure = ReportText.drawn(downtime, new CellEvidence(columns).link(column, cell, downtime));
+        // A downtime within its limit must not stand beside a FAIL as if it were the reason.
+        String lead = downtime;
+        if (!AssessmentWords.leadsWithDowntime(effect)) {
+            List<String> others = AssessmentWords.otherMisses(effect);
+            lead = others.isEmpty() ? further.getFirst() : others.getFirst();
+            further.remove(lead);
+            further.addFirst(worst.seconds() == 0 ? downtime : "downtime " + downtime);
+        }
+        ReportText figure = ReportText.drawn(lead, new CellEvidence(columns).link(row, column, lead));
         return lines(
-                cell.verdict() == null ? figure : new ReportText(status.tone(), status.text()).then(figure), further);
+                cell.verdict() == null
+                        ? figure
+                        : new ReportText(AssessmentWords.tone(cell), AssessmentWords.status(cell)).then(figure),
+                further);
+    }
+
+    /** The target that decides a verdict need not have the longest downtime, or the most data at risk. */
+    private static List<String> worseTargets(List<MatrixCell> cases, FailureEffect shown) {
+        List<String> lines = new ArrayList<>();
+        Double loss = AssessmentWords.mostAtRisk(shown);
+        for (MatrixCell each : cases) {
+            FailureEffect other = AssessmentWords.shown(each);
+            if (other != null) {
+                Double its = AssessmentWords.mostAtRisk(other);
+                if (Extent.ORDER.compare(AssessmentWords.worst(other), AssessmentWords.worst(shown)) > 0
+                        || (loss != null && (its == null || its > loss))) {
+                    lines.add(each.target() + ": " + AssessmentWords.downtimePhrase(other) + ", "
+                            + AssessmentWords.atRisk(other, true).orElse("no loss"));
+                }
+            }
+        }
+        return lines;
     }
 
     /** The downtime beside a FAIL can be within its limit, so the cell marks a loss that is not. */
@@ -175,7 +208,11 @@ final class ReviewTable {
     }
 
     private void addFigures() {
-        rows.add(new DesignRow(new ReportText("Abort rate before/after"), this::aborts));
+        // An older result has no table of states.
+        if (columns.stream().anyMatch(each -> StateRows.normal(each).isEmpty())) {
+            add("Abort rate", each -> AssessmentWords.abortRate(each.system().transactions()));
+            add("Transaction p99", each -> Figures.duration(slowest(each.system())));
+        }
         add("Commits in doubt", each -> most(each, TransactionToll::inDoubt) + (isDoubtOpen(each) ? " or more" : ""));
         add("Duplicates", each -> most(each, TransactionToll::duplicates));
         rows.add(new DesignRow(new ReportText("Can commit twice"), each -> commitsTwice(each.system())));
@@ -185,33 +222,10 @@ final class ReviewTable {
                     each -> hazard(each.system().overwritesUpdates())));
         }
         add("Commit latency p50", each -> Figures.duration(each.system().commitP50()));
-        ReviewColumn.rows(columns).forEach(this::addLatencyAfter);
-        add("Transaction p99", each -> Figures.duration(slowest(each.system())));
         if (columns.stream().anyMatch(each -> each.system().annualDowntime() != null)) {
             rows.add(new DesignRow(new ReportText("Annual downtime"), each -> annualDowntime(each.system())));
         }
         rows.add(new DesignRow(new ReportText("Database cost a month"), this::cost));
-    }
-
-    /** Adds the commit latency in the state after a lost zone or region, if that of some design changes. */
-    private void addLatencyAfter(String title) {
-        if (ReviewColumn.cells(columns, title).stream()
-                .flatMap(each -> CellStates.commitsAfterLoss(each).stream())
-                .anyMatch(CellStates::hasOtherLatency)) {
-            rows.add(new DesignRow(
-                    lines(new ReportText("Commit latency mean"), List.of("before/after '" + title + "'")),
-                    column -> column.cell(title)
-                            .flatMap(CellStates::commitsAfterLoss)
-                            .map(each -> latencies(column, each))
-                            .orElse(new ReportText(Figures.NONE))));
-        }
-    }
-
-    private ReportText latencies(ReviewColumn column, StateChange change) {
-        CommitMeans means = CommitMeans.orMedians(change);
-        return lines(
-                new ReportText(Figures.duration(means.before()) + " / " + Figures.duration(means.after())),
-                column.system().clients().size() > 1 ? List.of("workload '" + change.workload() + "'") : List.of());
     }
 
     /** The cost ranks the designs, so it comes with the instances that it bills, and with the region of its prices if another design's differ. */
@@ -227,27 +241,6 @@ final class ReviewTable {
             further.add(system.priceRegion() == null ? "stated price" : system.priceRegion() + " prices");
         }
         return lines(new ReportText(system.costRange().text()), further);
-    }
-
-    /** Returns the abort rates of the workload that has the highest one after a failure. */
-    private ReportText aborts(ReviewColumn column) {
-        Optional<StateChange> worst = column.cells().stream()
-                .flatMap(each -> CellStates.rated(each).stream())
-                .max(Comparator.comparing(each -> each.after().abortRate()));
-        if (worst.isEmpty()) {
-            return new ReportText(AssessmentWords.abortRate(column.system().transactions()) + " / not measured");
-        }
-        StateChange change = worst.get();
-        List<String> further = new ArrayList<>();
-        if (StateReport.hasAborts(change) && column.system().clients().size() > 1) {
-            further.add("workload '" + change.workload() + "'");
-        }
-        if (StateReport.hasAborts(change) && change.abortTrend() == 0) {
-            further.add(StateReport.NO_CHANGE);
-        }
-        return lines(
-                new ReportText(StateReport.abortRate(change.before()) + " / " + StateReport.abortRate(change.after())),
-                further);
     }
 
     private static boolean isDoubtOpen(ReviewColumn column) {

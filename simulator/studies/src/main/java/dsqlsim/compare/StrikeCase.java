@@ -1,12 +1,9 @@
 package dsqlsim.compare;
-import org.jspecify.annotations.Nullable;
-import dsqlsim.report.Extent.ExtentKind;
-import dsqlsim.evidence.ShareTest.ShareVerdict;
-import dsqlsim.report.RunShare;
-import dsqlsim.confirm.StateTest;
-import dsqlsim.confirm.StateFindings;
 
 import dsqlsim.compare.DesignRun.Task;
+import dsqlsim.confirm.StateFindings;
+import dsqlsim.confirm.StateRun;
+import dsqlsim.confirm.StateTest;
 import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.evidence.CaseRunner;
 import dsqlsim.evidence.FailureRun;
@@ -14,20 +11,25 @@ import dsqlsim.evidence.FidelityLadder;
 import dsqlsim.evidence.FidelityLadder.LadderPurpose;
 import dsqlsim.evidence.RunRequest;
 import dsqlsim.evidence.ShareTest;
+import dsqlsim.evidence.ShareTest.ShareVerdict;
 import dsqlsim.parallel.Tasks;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Limit;
+import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
 import dsqlsim.run.play.Options;
 import dsqlsim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One architecture with one failed region, and the runs that test its objectives.
@@ -37,7 +39,12 @@ import java.util.stream.Stream;
  * @param states the verdicts on aborts and latency; null if no objective limits them
  * @param failed a further run whose simulation failed, or null
  */
-record StrikeCase(Task first, CaseEvidence<DesignRun> tested, List<DesignRun> added, @Nullable StateFindings states, DesignRun failed) {
+record StrikeCase(
+        Task first,
+        CaseEvidence<DesignRun> tested,
+        List<DesignRun> added,
+        @Nullable StateFindings states,
+        DesignRun failed) {
     /** Counts the replications that are among {@code all}, and adds runs until the verdict is settled. */
     static StrikeCase of(
             Task first,
@@ -108,15 +115,19 @@ record StrikeCase(Task first, CaseEvidence<DesignRun> tested, List<DesignRun> ad
                 .filter(each -> each.downtime().is(ExtentKind.MEASURED))
                 .mapToDouble(each -> each.at() + each.downtime().seconds())
                 .reduce(0, Math::max);
-        return new StateTest(scenario, tasks, (request, seconds) -> {
-                    StruckScenario strike = new StruckScenario(first.strike().region(), scenario.lasting(Math.round(seconds * 1e9)), first.strike().notes());
-                    DesignRun run = simulate.apply(
-                            new Task(first.fit(), strike, request), FailureRun.checkedIfUnsafe(scenario));
-                    if (run.failed()) {
-                        throw run.thrown();
-                    }
-                    return run.detail().states();
-                })
+        CaseRunner<Map.Entry<RunRequest, Double>, StateRun> runner = new CaseRunner<>(asked -> {
+            StruckScenario strike = new StruckScenario(
+                    first.strike().region(),
+                    scenario.lasting(Math.round(asked.getValue() * 1e9)),
+                    first.strike().notes());
+            DesignRun run =
+                    simulate.apply(new Task(first.fit(), strike, asked.getKey()), FailureRun.checkedIfUnsafe(scenario));
+            if (run.failed()) {
+                throw run.thrown();
+            }
+            return run.detail().states();
+        });
+        return new StateTest(scenario, tasks, (request, seconds) -> runner.run(Map.entry(request, seconds)))
                 .judge(start, recovered);
     }
 

@@ -33,16 +33,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Judges the objectives' limits on aborts and latency for one target of a study. The runs that test a recovery end too soon for that, so
- * this test makes its own, and pools their requests. A copy decides only a pass that leaves room for its error.
+ * this test makes its own, and pools their requests. A copy lacks the rare stalls and the queues of the real system, so
+ * exact runs give each figure and verdict. Copies show only that no further seed has another state.
  *
  * @param run makes a run that lasts some seconds
  */
 public record StateTest(Scenario scenario, Tasks tasks, BiFunction<RunRequest, Double, StateRun> run) {
-    /** The latency and the abort rate of the real system are at most this multiple of a copy's. */
-    public static final double COPY_ERROR = 1.15;
+    /** A pass needs this many exact runs. A load that is heavy enough for a scale model gives its requests in two. */
+    private static final int EXACT_RUNS = 5;
 
-    /** A copy can also lack this share of aborts. */
-    public static final double COPY_ABORT_ERROR = 0.002;
+    /** A pooled p99 above this multiple of a typical run's rests on a rare stall, so further runs must show its share. */
+    private static final double TYPICAL_RATIO = 1.15;
 
     /** The numbers of runs at which the test can end. Each look is a chance of an error, so there are few. */
     private static final List<Integer> LOOKS = List.of(1, 2, 5, 10, Confirmation.ENOUGH_RUNS, 40, 80);
@@ -88,18 +89,20 @@ public record StateTest(Scenario scenario, Tasks tasks, BiFunction<RunRequest, D
         return Math.ceil(recovered + factor * watch);
     }
 
-    /** Gives the verdicts. The runs start in the form of {@code first}, and a recovery ends by {@code recoveredSecond}. */
+    /** Gives the verdicts. The copies have the form of {@code first}, and a recovery ends by {@code recoveredSecond}. */
     public StateFindings judge(RunRequest first, double recoveredSecond) {
-        RunRequest request = first.measuringStates();
+        RunRequest request = first.atFullSize().measuringStates();
         double seconds = secondsOf(request, recoveredSecond);
         int needed = ShareTest.runsOfClearPass(ShareTest.required(scenario.settings()));
-        StateFindings copy = pool(request, seconds, needed);
-        boolean unsettled = copy.limits().values().stream().allMatch(each -> each.value() == null);
-        if (request.isFullSize() || unsettled || (copy.verdict() == Verdict.MET && hasRoom(copy))) {
-            return copy;
+        int exactRuns = Math.min(needed, request.model().scalesLoad() ? 2 : EXACT_RUNS);
+        StateFindings exact = pool(request, seconds, exactRuns);
+        if (exact.verdict() != Verdict.MET || exact.runs().size() >= needed) {
+            return exact;
         }
-        // The copies of a pass have shown that no seed has another state.
-        return pool(request.atFullSize(), seconds, copy.verdict() == Verdict.MET ? Math.min(2, needed) : needed);
+        RunRequest copy = first.measuringStates();
+        return !copy.isFullSize() && pool(copy, seconds, needed).verdict() == Verdict.MET
+                ? exact
+                : pool(request, seconds, needed);
     }
 
     /** Judges the figures of one run. Its pass is no verdict. */
@@ -117,13 +120,6 @@ public record StateTest(Scenario scenario, Tasks tasks, BiFunction<RunRequest, D
         return settles ? seconds : seconds(scenario, recoveredSecond, LONGER);
     }
 
-    private static boolean hasRoom(StateFindings copy) {
-        return copy.limits().entrySet().stream()
-                .allMatch(each -> each.getKey()
-                        .holds(COPY_ERROR * each.getValue().value()
-                                + (each.getKey().kind() == MetricKind.ABORTS ? COPY_ABORT_ERROR : 0)));
-    }
-
     /** Adds runs until a limit is missed, or until no further run can change a verdict. A pass needs {@code needed} runs. */
     private StateFindings pool(RunRequest request, double seconds, int needed) {
         List<StateRun> runs = new ArrayList<>();
@@ -134,7 +130,10 @@ public record StateTest(Scenario scenario, Tasks tasks, BiFunction<RunRequest, D
             boolean close = scenario.stateLimits().stream().anyMatch(each -> isClose(runs, each));
             boolean ends = switch (found.verdict()) {
                 case MET -> count >= needed;
-                case MISSED -> count >= Math.min(2, needed);
+                case MISSED ->
+                    count >= Math.min(2, needed)
+                            && (count >= Confirmation.ENOUGH_RUNS
+                                    || scenario.stateLimits().stream().allMatch(each -> isTypical(runs, each)));
                 // A close limit can still be missed, but no further run ends a doubt.
                 case UNKNOWN -> close ? look >= LOOKS.size() - 1 : count >= Math.min(5, needed);
             };
@@ -175,6 +174,15 @@ public record StateTest(Scenario scenario, Tasks tasks, BiFunction<RunRequest, D
                 .with(settles ? List.of() : List.of(Caveat.noPass("other runs have " + reason)));
     }
 
+    private static boolean isTypical(List<StateRun> runs, Limit limit) {
+        List<StateSample> samples = samples(runs, limit);
+        if (limit.kind() == MetricKind.ABORTS || samples.isEmpty()) {
+            return true;
+        }
+        double median = samples.stream().map(StateSample::p99).sorted().toList().get((samples.size() - 1) / 2);
+        return StateSample.pooled(samples).p99() <= TYPICAL_RATIO * median;
+    }
+
     /** Returns true if the 95 % interval of the pooled requests contains the limit. */
     private static boolean isClose(List<StateRun> runs, Limit limit) {
         List<LimitReading> readings = samples(runs, limit).stream()
@@ -210,7 +218,11 @@ public record StateTest(Scenario scenario, Tasks tasks, BiFunction<RunRequest, D
     }
 
     private static List<StateSample> samples(List<StateRun> runs, Limit limit) {
-        return samples(runs, limit.metric().arguments().getFirst(), limit.period().fault()).stream()
+        return samples(
+                        runs,
+                        limit.metric().arguments().getFirst(),
+                        limit.period().fault())
+                .stream()
                 .filter(each -> Objects.nonNull(bad(each, limit)))
                 .toList();
     }

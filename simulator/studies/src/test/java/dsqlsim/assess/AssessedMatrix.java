@@ -48,7 +48,7 @@ public record AssessedMatrix(AssessmentResult result, List<AssessedRow> rows) {
                 "model",
                 Verdict.MISSED,
                 List.of(),
-                List.of(records.architecture(system, List.of(), List.of(), cells)),
+                List.of(records.architecture(system, List.of(), List.of(), cells, List.of())),
                 cells,
                 List.of(),
                 null,

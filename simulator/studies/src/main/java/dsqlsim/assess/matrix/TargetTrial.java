@@ -1,7 +1,7 @@
 package dsqlsim.assess.matrix;
-import dsqlsim.report.PooledState;
-import dsqlsim.confirm.StateFindings;
 
+import dsqlsim.confirm.StateFindings;
+import dsqlsim.confirm.StateTest;
 import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.evidence.FailureOutcome;
 import dsqlsim.evidence.ShareTest.CauseKind;
@@ -9,6 +9,7 @@ import dsqlsim.evidence.ShareTest.ShareVerdict;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.EffectDetail;
 import dsqlsim.report.Extent.ExtentKind;
+import dsqlsim.report.PooledState;
 import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.scale.RunFidelity;
@@ -102,7 +103,7 @@ public record TargetTrial(
                                         .filter(each -> each.limit().objective())
                                         .toList(),
                                 null,
-                                0),
+                                measured.states().isEmpty() ? 0 : measured.duration()),
                 share);
     }
 
@@ -113,7 +114,9 @@ public record TargetTrial(
         }
         RunShare own = found.share(share.required());
         boolean decides = verdict() == null || (databasePasses() && found.verdict() != Verdict.MET);
-        CellMeasurement judged = measured.withStates(statesIn(found), found.missed(), own.reason(), found.seconds());
+        // The saved scenario is one run, in which one rare stall must not decide the p99.
+        double seconds = StateTest.LONGER * found.seconds();
+        CellMeasurement judged = measured.withStates(statesIn(found), found.missed(), own.reason(), seconds);
         return new TargetTrial(system, row, target, runs, shown, judged, decides ? own : share);
     }
 
