@@ -78,6 +78,7 @@ class DecidingFigureTest implements AnswerProperty {
     }
 
     @Test
+    @Tag("long")
     void furtherSeedsDecideTheFigureOfAnObjective() throws Exception {
         double rto = justAbove(firstRun(CRASH));
         String text = CRASH + "objectives: {rto: " + number(rto) + "s}\n";
