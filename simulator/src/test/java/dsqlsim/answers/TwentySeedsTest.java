@@ -108,6 +108,16 @@ class TwentySeedsTest {
         assertThat(found.estimated()).isFalse();
     }
 
+    /** All commits before the outage are durable but unreachable, and their number varies with the seed. */
+    @Test
+    void aLimitOnUnavailableCommitsIsConfirmed() {
+        ConfirmedLimit found = confirmed(AURORA + """
+                faults: [{at: 5s, region-outage: us-east-1}]
+                expect: [unavailable <= 1000]
+                """);
+        assertThat(found.runs()).isEqualTo(Confirmation.ENOUGH_RUNS);
+    }
+
     @Test
     void theObjectiveOfARandomFaultThatSparesTheFirstSeedIsConfirmed() {
         RunResult result = result(AURORA + RANDOM_CRASHES + "objectives: {rto: 2s}\nseed: 2");

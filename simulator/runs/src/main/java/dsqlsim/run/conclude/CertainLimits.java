@@ -16,7 +16,8 @@ record CertainLimits(FinishedRun run, List<FaultResult> faults) {
         return switch (limit.kind()) {
             // The cost follows from the load, and a safety check tests a guarantee of the architecture.
             case COST, SAFETY -> true;
-            case DATA_LOSS -> keepsAllCommits();
+            // Durability does not promise that a commit stays reachable.
+            case DATA_LOSS -> limit.name() != MetricName.UNAVAILABLE && keepsAllCommits();
             case UNCERTAIN_COMMITS ->
                 limit.name() == MetricName.DUPLICATES
                         && run.scenario().workloads().stream()
