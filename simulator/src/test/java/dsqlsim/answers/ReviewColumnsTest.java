@@ -14,7 +14,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,27 +110,33 @@ class ReviewColumnsTest implements AnswerProperty {
         return false;
     }
 
-    /** Checks that a column prints the verdict and the downtime that the file's own document prints. */
+    /** Checks that the rows of a failure have the verdict and the downtime that the file's own document prints for its worst target. */
     private static void assertCellsAgree(List<String> table, int design, String document) {
-        List<String> failures = table.stream()
+        Map<String, List<String>> byFailure = table.stream()
                 .takeWhile(each -> each.startsWith("|"))
                 .filter(each -> each.startsWith("| **"))
-                .toList();
-        assertThat(failures).isNotEmpty();
-        for (String row : failures) {
-            String[] cells = row.split(" ?\\| ?", -1);
-            String title = cells[1].replaceFirst(" \\(.*", "");
-            String shown = cells[design + 2].replaceFirst(" \\(.*", "");
-            assertThat(document.lines().filter(each -> each.startsWith("| " + title + " ")))
+                .map(each -> each.replace("*", "").split(" ?\\| ?", -1))
+                .collect(Collectors.groupingBy(
+                        cells -> cells[1].replaceFirst("(: | \\().*", ""),
+                        Collectors.mapping(cells -> cells[design + 2], Collectors.toList())));
+        assertThat(byFailure).isNotEmpty();
+        byFailure.forEach((title, shown) -> {
+            Optional<String> own = document.lines()
+                    .filter(each -> each.startsWith("| **" + title + "** "))
+                    .map(each -> each.replace("*", "").split(" ?\\| ?", -1)[2].replaceFirst("(;| \\().*", ""))
+                    .findFirst();
+            if (own.isEmpty()) {
+                assertThat(shown).as(title).containsOnly("not tested");
+                return;
+            }
+            List<String> statuses = List.of("FAIL", "UNKNOWN", "PASS");
+            assertThat(statuses.stream()
+                            .filter(status -> shown.stream().anyMatch(each -> each.startsWith(status)))
+                            .findFirst())
                     .as("%s: %s", title, shown)
-                    .satisfies(lines -> {
-                        if (shown.equals("not tested")) {
-                            assertThat(lines).isEmpty();
-                        } else {
-                            assertThat(lines).anyMatch(each -> each.contains("| " + shown));
-                        }
-                    });
-        }
+                    .isEqualTo(statuses.stream().filter(own.get()::startsWith).findFirst());
+            assertThat(String.join(" ", shown)).as(title).contains(own.get().replaceFirst("^(FAIL|UNKNOWN|PASS) ", ""));
+        });
     }
 
     /** Returns the system, a copy with another seed, and a copy on another architecture if its text fits one. */

@@ -1,8 +1,4 @@
 package dsqlsim.assess.remedy;
-import dsqlsim.report.StateRank;
-import dsqlsim.report.CommitMeans;
-import dsqlsim.report.SettledState.StateChange;
-import dsqlsim.report.PooledState;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.matrix.CellMeasurement.ObjectivePart;
@@ -13,8 +9,12 @@ import dsqlsim.diagnosis.OutageCause;
 import dsqlsim.evidence.DuplicateBan;
 import dsqlsim.render.narrative.OutageParts;
 import dsqlsim.report.AssessmentResult.FailureEffect;
+import dsqlsim.report.CommitMeans;
+import dsqlsim.report.PooledState;
 import dsqlsim.report.RunDoubt;
 import dsqlsim.report.RunShare;
+import dsqlsim.report.SettledState.StateChange;
+import dsqlsim.report.StateRank;
 import dsqlsim.report.Verdict;
 import dsqlsim.scenario.RdsInstance;
 import dsqlsim.text.Figures;
@@ -34,6 +34,9 @@ import java.util.Optional;
  */
 public record FindingCause(String kind, String title) {
     public static final String CONTENTION = "contention";
+    private static final String HOT_ROWS = "Transactions conflict on hot rows";
+    private static final FindingCause NOT_VERIFIED =
+            new FindingCause("not-verified", "The run cannot verify the objective");
     private static final String UNCONFIRMED = "unconfirmed";
 
     /** Requests often queue for a pool of which this share is busy. */
@@ -47,10 +50,10 @@ public record FindingCause(String kind, String title) {
             return observed(symptom).orElseThrow();
         }
         if (symptom.isUnverified()) {
-            return new FindingCause("not-verified", "The run cannot verify the objective");
+            return NOT_VERIFIED;
         }
         if (symptom.part().isOfState()) {
-            return ofState(symptom);
+            return observed(symptom).orElse(NOT_VERIFIED);
         }
         if (symptom.losesData()) {
             return new FindingCause(
@@ -116,24 +119,37 @@ public record FindingCause(String kind, String title) {
         RecoveryPhase phase = RecoveryPhase.of(symptom.evidence().cause()).orElse(RecoveryPhase.UNEXPLAINED);
         if (symptom.isContention()
                 && (phase == RecoveryPhase.CONTENTION || symptom.evidence().failingByConflicts())) {
-            return of(CONTENTION, "Transactions conflict on hot rows");
+            return of(CONTENTION, HOT_ROWS);
         }
         return recorded(symptom);
     }
 
     /** Names the cause of a missed limit on aborts or latency, from the figures of the workload before and after the failure. */
     private static FindingCause ofState(Symptom symptom) {
-        if (symptom.isContention()) {
-            return new FindingCause(CONTENTION, "Transactions conflict on hot rows");
+        if (symptom.part() == ObjectivePart.ABORTS) {
+            return new FindingCause(CONTENTION, HOT_ROWS);
         }
-        Optional<PooledState> worst = symptom.worstState();
-        if (symptom.trial().measured().states().stream()
-                .anyMatch(each -> each.normal() && each.latencyVerdict() == Verdict.MISSED)) {
-            return new FindingCause("normal-latency", "Transactions are too slow in normal operation");
-        }
-        StateChange change = worst.flatMap(state -> Optional.ofNullable(symptom.effect().detail().settled())
-                        .flatMap(each -> each.of(state.workload())))
+        PooledState worst = symptom.worstState().orElseThrow();
+        double limit = worst.normal()
+                ? symptom.system().scenario().normalBounds().latency()
+                : symptom.trial().row().objective().settled().latency();
+        StateChange change = Optional.ofNullable(symptom.effect().detail().settled())
+                .flatMap(each -> each.of(worst.workload()))
                 .orElse(null);
+        // Retries do not explain a limit that one commit already exceeds.
+        if (symptom.isContention()
+                && (change == null
+                        || change.after().commitP50() == null
+                        || change.after().commitP50() < limit)) {
+            return new FindingCause(CONTENTION, HOT_ROWS);
+        }
+        if (symptom.trial().measured().states().stream()
+                .anyMatch(each -> each.normal()
+                        && each.workload().equals(worst.workload())
+                        && each.latency() != null
+                        && each.latency() > limit)) {
+            return new FindingCause("normal-latency", "Transactions already take too long in normal operation");
+        }
         if (change != null
                 && change.pool() != null
                 && change.after().connections() != null
@@ -145,9 +161,11 @@ public record FindingCause(String kind, String title) {
                         && commits.before() != null
                         && commits.after() != null
                         && commits.after() > StateRank.LATENCY_RATIO * commits.before()
-                ? new FindingCause("slower-commits", symptom.isRegional()
-                        ? "Commits wait for a more distant region"
-                        : "Commits take longer after the failure")
+                ? new FindingCause(
+                        "slower-commits",
+                        symptom.isRegional()
+                                ? "Commits wait for a more distant region"
+                                : "Commits take longer after the failure")
                 : new FindingCause("slow-transactions", "Transactions take too long in the state after the failure");
     }
 

@@ -1,0 +1,92 @@
+package dsqlsim.answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dsqlsim.explore.generator.KeyedRandom;
+import dsqlsim.kit.AssessmentOutcome;
+import dsqlsim.kit.Dsqlsim;
+import dsqlsim.report.AssessmentResult.MatrixCell;
+import dsqlsim.report.AssessmentStage;
+import dsqlsim.report.LimitResult;
+import dsqlsim.report.PooledState;
+import dsqlsim.testing.Campaign;
+import dsqlsim.testing.SearchArea;
+import dsqlsim.testing.Searched;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A review's latency and aborts after each loss equal those of {@code run} on the saved cell, within the error that the manual states. */
+@Tag("long")
+class ReviewStatesTest {
+    private static final double COPY_ERROR = 0.15;
+
+    /** A figure may also differ by this many standard errors of its requests. */
+    private static final double DEVIATIONS = 4;
+
+    private static final List<String> TOPOLOGIES = List.of(
+            "regions: [us-east-1, us-east-2], witness: us-west-2",
+            "regions: [us-east-1, us-east-2], witness: ca-central-1",
+            "regions: [us-east-1, us-east-2, us-west-2]",
+            "architecture: aurora-global, regions: [us-east-1, us-east-2]");
+
+    @Test
+    @Searched(SearchArea.OTHER)
+    void holds() {
+        for (int seed : Campaign.seeds(3)) {
+            check(Campaign.input("system.yaml", system(seed)));
+        }
+    }
+
+    private static String system(int seed) {
+        KeyedRandom random = new KeyedRandom(seed);
+        int rate = List.of(10, 30, 300).get(random.between("rate", 0, 2));
+        String topology = TOPOLOGIES.get(random.between("topology", 0, TOPOLOGIES.size() - 1));
+        // Either no row is contended, or about one attempt in twenty aborts.
+        int keys = random.chance("hot", 0.5) ? rate : 1_000_000;
+        return """
+                dsqlsim: 1
+                seed: %d
+                topology: {%s}
+                settings: {measure.pass-share: 90%%, operator.decision-time: 5s}
+                workload:
+                  - {name: app, region: us-east-2, arrivals: %d/s, keys: {space: %d}, timeout: 2s, application: external,
+                     transactions: {reads: 1, writes: 1}, routing: {failover: [us-east-1]},
+                     retry: {attempts: 8, base: 5ms, cap: 20ms}}
+                objectives: {region: {rto: 5m%s}}
+                """.formatted(
+                        seed, topology, rate, keys, random.chance("judged", 0.3) ? ", aborts: 90%, latency: 5s" : "");
+    }
+
+    private static void check(String text) {
+        AssessmentOutcome review = Dsqlsim.yaml(text).assess(AssessmentStage.MATRIX, List.of("region"));
+        assertThat(review.result().own().cases()).hasSizeGreaterThan(1);
+        for (MatrixCell cell : review.result().own().cases()) {
+            PooledState shown = cell.effect().detail().states().getLast();
+            // This run is long enough to settle, and has no rare stall that can determine its p99.
+            double seconds = 60 + cell.effect().downtime().seconds() * 2 + (text.contains(" 300/s") ? 0 : 240);
+            List<Double> ofRun = review
+                    .scenario(cell.scenario())
+                    .set("duration", (long) seconds + "s")
+                    .set("objectives", "{region: {aborts: 100%, latency: 1h}}")
+                    .run()
+                    .result()
+                    .limits()
+                    .stream()
+                    .filter(LimitResult::objective)
+                    .map(LimitResult::value)
+                    .toList();
+            double aborts = ofRun.getFirst();
+            double chance = DEVIATIONS * Math.sqrt(2 * Math.max(aborts, shown.aborts()) / shown.requests());
+            assertThat(shown.aborts())
+                    .as("aborts with %s in%n%s", cell.target(), text)
+                    .isCloseTo(aborts, within(COPY_ERROR * aborts + chance));
+            // With aborts, the p99 moves in steps of one attempt, so chance can add or remove one.
+            double error = aborts > 0.002 ? 0.5 : COPY_ERROR;
+            assertThat(shown.latency())
+                    .as("p99 with %s in%n%s", cell.target(), text)
+                    .isCloseTo(ofRun.getLast(), within(error * Math.max(shown.latency(), ofRun.getLast())));
+        }
+    }
+}
