@@ -10,8 +10,8 @@ import dsqlsim.render.page.HtmlReport;
 import dsqlsim.render.page.RunReport;
 import dsqlsim.render.study.ComparisonPicture;
 import dsqlsim.render.study.ComparisonSummary;
+import dsqlsim.render.summary.FirstScreen;
 import dsqlsim.render.summary.Gist;
-import dsqlsim.render.summary.RunFigures;
 import dsqlsim.render.text.MarkdownReport;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.Exemplar;
@@ -95,11 +95,12 @@ public enum ReportFormat {
 
         /** The lines: the answer, the picture, what went wrong, the figures, and what they rest on. */
         static String render(RunResult result) {
-            String gist = MarkdownReport.escaped(PassStatus.of(result).text() + ": " + Gist.of(result));
+            FirstScreen screen = FirstScreen.of(result, List.of());
+            String gist = MarkdownReport.escaped(PassStatus.of(result).text() + ": " + screen.title());
             String asked = MarkdownReport.escaped(result.scenario().question());
             String faults = result.faults().stream().map(AnswerNote::fault).collect(Collectors.joining("; "));
-            String figures = new RunFigures(result)
-                    .all().stream().map(AnswerNote::figure).collect(Collectors.joining("; "));
+            String figures =
+                    screen.keyFigures().stream().map(AnswerNote::figure).collect(Collectors.joining("; "));
             String sure = Gist.certainty(result)
                     .map(certainty -> MarkdownReport.escaped(certainty) + " ")
                     .orElse("");
@@ -135,7 +136,8 @@ public enum ReportFormat {
         private static String figure(Headline figure) {
             String objective = figure.status() == null
                     ? ""
-                    : "; objective " + figure.objective() + ": "
+                    : (figure.note().isEmpty() ? "" : "; ")
+                            + (figure.objective().isEmpty() ? "" : "limit " + figure.objective() + ": ")
                             + figure.status().text();
             return MarkdownReport.escaped(figure.label()) + " **" + MarkdownReport.escaped(figure.value()) + "** ("
                     + MarkdownReport.escaped(figure.note() + objective) + ")";

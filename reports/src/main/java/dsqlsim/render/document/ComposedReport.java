@@ -290,7 +290,7 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
                                                 .allMatch(
                                                         each -> each.objective().isEmpty())
                                         ? ""
-                                        : "Objective",
+                                        : "Limit",
                                 Headline::objective)
                         .name(
                                 "",

@@ -14,6 +14,7 @@ import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.SafetyResult.SafetyVerdict;
+import dsqlsim.report.StatedLimit;
 import dsqlsim.report.StatedLimit.LimitForm;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
@@ -48,8 +49,10 @@ public final class JUnitReport {
     /** One suite; a test case for each expectation, each half of an objective, each promised safety check, and each requirement. */
     public static String render(RunResult result, List<Requirement> requirements) {
         List<JUnitCase> cases = new ArrayList<>();
-        result.expectations().forEach(expectation -> cases.add(of(result, expectation)));
-        result.faults().forEach(fault -> cases.addAll(of(result, fault)));
+        Summary summary = new Summarizer(result).summary(requirements);
+        result.expectations()
+                .forEach(each -> cases.add(ofMiss(summary, StatedLimit.expectation(each.text()), of(result, each))));
+        result.faults().forEach(fault -> cases.addAll(of(result, summary, fault)));
         result.limits().stream()
                 .filter(limit -> limit.isOfAbsentFault(result.faults()))
                 .forEach(limit -> cases.add(ofAbsentFault(result, limit)));
@@ -60,7 +63,6 @@ public final class JUnitReport {
         if (result.verdict() != RunVerdict.MET && cases.stream().noneMatch(each -> each.ending() == Ending.FAILED)) {
             cases.add(elsewhere(result));
         }
-        Summary summary = new Summarizer(result).summary(requirements);
         cases.replaceAll(each -> each.ending != Ending.FAILED
                 ? each
                 : new JUnitCase(
@@ -113,7 +115,15 @@ public final class JUnitReport {
         };
     }
 
-    private static List<JUnitCase> of(RunResult result, FaultResult fault) {
+    /** The message of the miss that decided is the title of the first screen. Another miss quotes its row. */
+    private static JUnitCase ofMiss(Summary summary, StatedLimit limit, JUnitCase plain) {
+        return summary.screen()
+                .missOf(limit)
+                .map(message -> new JUnitCase(plain.group, plain.name, plain.ending, message, plain.detail))
+                .orElse(plain);
+    }
+
+    private static List<JUnitCase> of(RunResult result, Summary summary, FaultResult fault) {
         ObjectiveResult objective = fault.objective();
         if (objective == null) {
             return List.of();
@@ -124,8 +134,9 @@ public final class JUnitReport {
                 + String.join(" ", Story.recovery(result, fault));
         if (objective.rto() != null) {
             cases.add(half(
+                    summary,
                     fault,
-                    "RTO",
+                    LimitForm.RTO,
                     objective.rto(),
                     VerdictRules.rtoVerdict(objective),
                     seeds(result, fault, LimitForm.RTO) + story));
@@ -136,8 +147,9 @@ public final class JUnitReport {
                     ? "Not verified: " + growing + ". " + story
                     : story;
             cases.add(half(
+                    summary,
                     fault,
-                    "RPO",
+                    LimitForm.RPO,
                     objective.rpo(),
                     VerdictRules.rpoVerdict(objective),
                     seeds(result, fault, LimitForm.RPO) + loss));
@@ -164,10 +176,12 @@ public final class JUnitReport {
                 .orElse("");
     }
 
-    private static JUnitCase half(FaultResult fault, String what, Double allowed, Verdict verdict, String story) {
+    private static JUnitCase half(
+            Summary summary, FaultResult fault, LimitForm what, Double allowed, Verdict verdict, String story) {
         String name =
                 what + " of " + fault.id() + " at most " + Figures.duration(allowed) + " (" + fault.disruption() + ")";
-        return new JUnitCase("objectives", name, verdict == Verdict.MET ? Ending.PASSED : Ending.FAILED, story, "");
+        Ending ending = verdict == Verdict.MET ? Ending.PASSED : Ending.FAILED;
+        return ofMiss(summary, new StatedLimit(what, fault.id()), new JUnitCase("objectives", name, ending, story, ""));
     }
 
     private static JUnitCase of(SafetyResult check) {

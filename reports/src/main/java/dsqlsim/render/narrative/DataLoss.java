@@ -206,6 +206,12 @@ public record DataLoss(
         return exposure == null ? Tone.PLAIN : Tone.UNSURE;
     }
 
+    /** Returns the same loss without the data that could have been lost. */
+    public DataLoss withoutExposure() {
+        return new DataLoss(
+                lost, unavailable, overwritten, diverged, allUnavailable, seconds, damage, null, unaudited, kind);
+    }
+
     /** The same in full sentences. */
     public String sentences() {
         if (unaudited) {

@@ -33,9 +33,12 @@ public final class FigureOverRuns {
 
     /** The first replication as a result of its own. */
     public static RunResult first(RunResult result) {
-        return result.replications().equals(Replications.ONE)
+        return result.replications().equals(Replications.ONE) && result.decidingRun() == null
                 ? result
-                : result.with(result.run(), result.verdict(), Replications.ONE);
+                : result.toBuilder()
+                        .replications(Replications.ONE)
+                        .decidingRun(null)
+                        .build();
     }
 
     public static boolean isRepeated(RunResult result) {

@@ -11,6 +11,9 @@ import dsqlsim.report.Verdict;
 import dsqlsim.report.WorstCase;
 import dsqlsim.words.Words;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Says whether another seed, or another value of an assumed parameter, can reverse the miss of an RTO. */
 public final class VerdictDoubt {
@@ -19,20 +22,42 @@ public final class VerdictDoubt {
 
     private VerdictDoubt() {}
 
-    /** Returns the doubts as sentences, each after a space; empty without one. */
+    /** A doubt and the step that tests it, each after a space. */
+    private record MissDoubt(String fact, String step) {}
+
+    /** Returns the doubts with their steps as sentences, each after a space; empty without one. */
     public static String sentence(RunResult result) {
+        return all(result).stream().map(each -> each.fact + each.step).collect(Collectors.joining());
+    }
+
+    /** Returns the same without the steps. */
+    public static String facts(RunResult result) {
+        return all(result).stream().map(MissDoubt::fact).collect(Collectors.joining());
+    }
+
+    /** Returns the steps alone. */
+    public static String steps(RunResult result) {
+        return all(result).stream().map(MissDoubt::step).collect(Collectors.joining());
+    }
+
+    private static List<MissDoubt> all(RunResult result) {
         RunEstimate estimate = result.run().estimate();
         if (estimate != null && !estimate.closeCalls().isEmpty()) {
             return PassStatus.of(result) == PassStatus.FAIL
-                    ? ""
-                    : " Only the exact run can decide, because " + Words.listed(estimate.closeCalls()) + ".";
+                    ? List.of()
+                    : List.of(new MissDoubt(
+                            " Only the exact run can decide, because " + Words.listed(estimate.closeCalls()) + ".",
+                            ""));
         }
-        String luck = result.replications().count() < RUNS && result.confirmation() == null ? luck(result) : "";
-        return luck + assumed(result);
+        Optional<MissDoubt> luck =
+                result.replications().count() < RUNS && result.confirmation() == null && result.decidingRun() == null
+                        ? luck(result)
+                        : Optional.empty();
+        return Stream.concat(luck.stream(), assumed(result.shownRun()).stream()).toList();
     }
 
     /** Returns a sentence if the timers that ran pass in more than one run of twenty, or if a few requests decide it. */
-    private static String luck(RunResult result) {
+    private static Optional<MissDoubt> luck(RunResult result) {
         List<FaultResult> missed = result.faults().stream()
                 .filter(each -> each.objective() != null && each.objective().verdict() == Verdict.MISSED)
                 .toList();
@@ -42,20 +67,22 @@ public final class VerdictDoubt {
         for (FaultResult fault : missed) {
             boolean timers = otherVerdicts(fault) > 0;
             if ((timers || MarginalShare.decides(result, fault)) && !certain) {
-                return " This run may have been unlucky"
-                        + (timers
-                                ? ": its recovery timers are random, and their spread includes the RTO objective"
-                                : ": a few unserved requests more or fewer can change the verdict on the RTO")
-                        + (result.faults().stream()
-                                                .filter(each -> each.objective() != null)
-                                                .count()
-                                        > 1
-                                ? " of " + fault.id()
-                                : "")
-                        + ". Check with --repeat " + RUNS + ".";
+                return Optional.of(new MissDoubt(
+                        " This run may have been unlucky"
+                                + (timers
+                                        ? ": its recovery timers are random, and their spread includes the RTO objective"
+                                        : ": a few unserved requests more or fewer can change the verdict on the RTO")
+                                + (result.faults().stream()
+                                                        .filter(each -> each.objective() != null)
+                                                        .count()
+                                                > 1
+                                        ? " of " + fault.id()
+                                        : "")
+                                + ".",
+                        " Check with --repeat " + RUNS + "."));
             }
         }
-        return "";
+        return Optional.empty();
     }
 
     /** Returns the number of runs in twenty whose longest outage meets an objective that this run missed. */
@@ -80,18 +107,20 @@ public final class VerdictDoubt {
     }
 
     /** Returns a sentence if an RTO without a range misses its objective by less than its assumed waits. */
-    private static String assumed(RunResult result) {
+    private static Optional<MissDoubt> assumed(RunResult result) {
         for (FaultResult fault : result.faults()) {
             Double limit = fault.objective() == null ? null : fault.objective().rto();
             boolean ranged = fault.rto().stream().anyMatch(each -> each.range() != null);
             if (limit != null && limit > 0 && !ranged && missesOnlyByAssumedPhases(result, fault, limit)) {
                 // Users cannot make a part of DSQL fail.
                 boolean drillable = !result.run().architecture().startsWith("dsql");
-                return " The RTO misses by less than its assumed waits: vary them with --ranges"
-                        + (drillable ? ", or measure '" + fault.id() + "' with 'dsqlsim drill'." : ".");
+                return Optional.of(new MissDoubt(
+                        " The RTO misses by less than its assumed waits.",
+                        " Vary the assumed waits with --ranges"
+                                + (drillable ? ", or measure '" + fault.id() + "' with 'dsqlsim drill'." : ".")));
             }
         }
-        return "";
+        return Optional.empty();
     }
 
     private static boolean missesOnlyByAssumedPhases(RunResult result, FaultResult fault, double limit) {

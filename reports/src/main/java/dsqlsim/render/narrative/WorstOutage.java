@@ -372,6 +372,40 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
                         + " of that time, the database was up and requests queued.";
     }
 
+    /** Returns the affected requests and the length of the outage, as a clause. */
+    public String clause() {
+        if (degraded().isEmpty()) {
+            return subject() + " " + course();
+        }
+        String length = value().startsWith("until") ? " " : " for ";
+        if (isOneDegradation()) {
+            return "service continued, but "
+                    + degraded().orElseThrow().degradation().effect(length + value());
+        }
+        return Words.plural(time.operation()) + " in " + time.region()
+                + (time.workload() == null ? "" : " (workload " + time.workload() + ")")
+                + (isTotal() ? " were down or degraded" : " were degraded") + length + value();
+    }
+
+    /** Returns the sentences that follow the {@link #clause}, each after a space. */
+    public String remarks() {
+        if (degraded().isPresent() && !isOneDegradation()) {
+            return " " + sentence();
+        }
+        return (degraded().isEmpty() ? queue() : "") + readings() + later() + shared();
+    }
+
+    /** Returns true if service never stopped, and one degradation has the whole length of this outage. */
+    private boolean isOneDegradation() {
+        return degraded()
+                .filter(each -> each.after() == 0)
+                .map(ServiceReturn::degradation)
+                .filter(each -> each.ended()
+                        ? Math.abs(each.seconds() - seconds) <= 0.01 * seconds
+                        : Double.isInfinite(seconds))
+                .isPresent();
+    }
+
     /** The outage in full sentences. */
     public String sentence() {
         if (stopsLater()) {

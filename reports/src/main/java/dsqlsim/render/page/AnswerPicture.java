@@ -8,8 +8,8 @@ import dsqlsim.render.narrative.CoarseTimeline;
 import dsqlsim.render.narrative.StateLane.Windows;
 import dsqlsim.render.narrative.Story;
 import dsqlsim.render.narrative.TimeAway;
+import dsqlsim.render.summary.FirstScreen;
 import dsqlsim.render.summary.Gist;
-import dsqlsim.render.summary.RunFigures;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.FaultWindow;
 import dsqlsim.report.FaultResult.RecoveryTime;
@@ -38,11 +38,15 @@ public final class AnswerPicture {
     private static final int CARDS_MAX = 6;
 
     private final RunResult result;
+    private final RunResult judged;
+    private final FirstScreen screen;
     private final AnswerCanvas poster;
 
     private AnswerPicture(RunResult result) {
-        this.result = result;
-        this.poster = new AnswerCanvas(colour(RunFigures.tone(result)));
+        this.result = result.shownRun();
+        this.judged = result;
+        this.screen = FirstScreen.of(result, List.of());
+        this.poster = new AnswerCanvas(colour(PassStatus.of(result).tone()));
     }
 
     private static String colour(Tone tone) {
@@ -57,15 +61,15 @@ public final class AnswerPicture {
     }
 
     private void draw() {
-        ReportHead head = RunReport.of(result, List.of()).head();
-        double y = poster.head(PassStatus.of(result), head.subject(), Gist.sentences(result), head.question());
+        ReportHead head = RunReport.of(judged, List.of()).head();
+        double y = poster.head(PassStatus.of(judged), head.subject(), Words.split(screen.title()), head.question());
         if (!result.timeline().series().isEmpty()) {
             timeline(y + 26, CARDS - 52);
         }
         cards();
         Gist.certainty(result).ifPresent(sure -> poster.paragraph("ink", sure, CARDS + CARD_HEIGHT + 26, 15, 2));
         RunSummary run = result.run();
-        poster.foot(run.measured() != null, "dsqlsim " + run.version() + ". Reproduce: " + result.again());
+        poster.foot(run.measured() != null, "dsqlsim " + run.version() + ". Reproduce: " + judged.again());
     }
 
     // ---- over time: a row for the users of each region
@@ -174,12 +178,7 @@ public final class AnswerPicture {
     // ---- the figures, and what they rest on
 
     private void cards() {
-        RunFigures all = new RunFigures(result);
-        boolean hasLate = all.requests().size() > 1; // That card takes the place of the availability.
-        List<Headline> figures = all.all().stream()
-                .filter(each -> !hasLate || !each.definition().equals("availability"))
-                .limit(CARDS_MAX)
-                .toList();
+        List<Headline> figures = screen.keyFigures().stream().limit(CARDS_MAX).toList();
         double gap = 10;
         double width = (RIGHT - LEFT - gap * (figures.size() - 1)) / Math.max(1, figures.size());
         for (int i = 0; i < figures.size(); i++) {
@@ -194,7 +193,7 @@ public final class AnswerPicture {
             poster.fitted(FontOutlines.BOLD, colour, figure.value(), x + 16, CARDS + 54, 28, inner);
             double y = CARDS + 73;
             if (figure.status() != null) {
-                String objective = "Objective " + figure.objective() + ": "
+                String objective = (figure.objective().isEmpty() ? "" : "Limit " + figure.objective() + ": ")
                         + figure.status().label();
                 poster.fitted(FontOutlines.BOLD, colour, objective, x + 16, y, 13, inner);
                 y += 17;

@@ -149,8 +149,7 @@ public final class HtmlReport {
         add(all, "limits", !isMeasured());
         add(all, "definitions", true);
         PageChapters page = new PageChapters(all);
-        // After a fault, the picture of the failover follows the cards.
-        page.add("Summary", "", "setup", "answer", result.faults().isEmpty() ? "expectations" : "");
+        page.add("Summary", "", "answer", "setup", "other-seed");
         page.add(failover.map(FailoverPicture::title).orElse("Failover"), "", "failover");
         page.add("Timeline", "", TerminalReport.TIMELINE_SECTION, "time");
         page.add("Details", "", "findings", "inputs", "states");
@@ -158,7 +157,7 @@ public final class HtmlReport {
         page.add("Commit path", "", "commit", "lens");
         page.add("Transactions", "Detailed figures", "workloads", "errors", "contention");
         page.add("System", "Details of the size", "size", "events", "places");
-        page.add("Checks", "Details of the checks", "expectations", "safety", "replications");
+        page.add("Checks", "Details of the checks", "safety", "replications");
         page.add("Method", "Model parameters", page.remaining());
         return page;
     }

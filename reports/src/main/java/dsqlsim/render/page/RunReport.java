@@ -7,7 +7,6 @@ import dsqlsim.render.document.CommandLabel;
 import dsqlsim.render.document.ComposedReport;
 import dsqlsim.render.document.ComposedReport.CommandToRepeat;
 import dsqlsim.render.document.ComposedReport.Importance;
-import dsqlsim.render.document.ComposedReport.KeyFigures;
 import dsqlsim.render.document.ComposedReport.Phrase;
 import dsqlsim.render.document.ComposedReport.Points;
 import dsqlsim.render.document.ComposedReport.ReportBlock;
@@ -17,7 +16,6 @@ import dsqlsim.render.document.ComposedReport.Section;
 import dsqlsim.render.document.ComposedReport.ShareLine;
 import dsqlsim.render.document.ComposedReport.SharesOverTime;
 import dsqlsim.render.document.ComposedReport.Stretches;
-import dsqlsim.render.document.Headline;
 import dsqlsim.render.document.ReportTable;
 import dsqlsim.render.document.TableOf;
 import dsqlsim.render.narrative.Availability;
@@ -32,13 +30,9 @@ import dsqlsim.render.narrative.Story;
 import dsqlsim.render.narrative.SuspectedPart;
 import dsqlsim.render.narrative.VerdictWords;
 import dsqlsim.render.narrative.WorstOutage;
-import dsqlsim.render.summary.ClockFigure;
 import dsqlsim.render.summary.ContentionReport;
 import dsqlsim.render.summary.EventTimeline;
-import dsqlsim.render.summary.ExpectationTable;
 import dsqlsim.render.summary.FaultReport;
-import dsqlsim.render.summary.Gist;
-import dsqlsim.render.summary.RunFigures;
 import dsqlsim.render.summary.SafetyWords;
 import dsqlsim.render.summary.ScalingReport;
 import dsqlsim.render.summary.StateReport;
@@ -46,10 +40,8 @@ import dsqlsim.render.summary.Summarizer;
 import dsqlsim.render.summary.Summary;
 import dsqlsim.render.summary.SummaryScreen;
 import dsqlsim.render.summary.VerdictReasons;
-import dsqlsim.render.summary.WorkloadFigures;
 import dsqlsim.render.summary.WorkloadReport;
 import dsqlsim.render.text.TerminalReport;
-import dsqlsim.report.PassStatus;
 import dsqlsim.report.Replications;
 import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.Requirement;
@@ -64,7 +56,6 @@ import dsqlsim.report.SampledRuns;
 import dsqlsim.report.StudySummary;
 import dsqlsim.report.Timeline;
 import dsqlsim.report.Timeline.Series;
-import dsqlsim.report.Verdict;
 import dsqlsim.text.Figures;
 import dsqlsim.words.Tone;
 import dsqlsim.words.Words;
@@ -74,6 +65,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -104,10 +96,10 @@ public final class RunReport {
                 report.head(),
                 List.of(
                         report.answer(requirements),
-                        report.expectations(),
                         report.replications(),
                         new Section("cause", "Cause and findings", report.explanation()),
                         new Section("inputs", "System and load", SummaryScreen.blocks(report.summary.inputs())),
+                        new Section("other-seed", "", SummaryScreen.otherSeed(report.summary.screen())),
                         EventTimeline.section(result, report.summary.timeline()),
                         StateReport.of(result),
                         report.errors(),
@@ -149,23 +141,16 @@ public final class RunReport {
                 summary.status().text(),
                 summary.subject(),
                 result.scenario().question(),
-                Gist.verdict(result),
-                summary.reasons());
+                "",
+                SummaryScreen.reasons(result, summary));
     }
 
-    /** A page has the cause and the warnings here, below its cards. Text has them in sections of their own. */
+    /** A page has the cause and the warnings here, below its tables. Text has them in sections of their own. */
     private Section answer(List<Requirement> requirements) {
         List<ReportBlock> blocks = new ArrayList<>();
-        List<Headline> cards = new RunFigures(result).all();
-        ClockFigure.of(result).ifPresent(cards::remove); // It is one of the findings below.
-        blocks.add(new KeyFigures(cards, FigureOverRuns.statistic(result)));
-        blocks.add(WorkloadFigures.table(result));
-        for (Requirement each : requirements) {
-            ReportText name = new ReportText("Requirement: " + each.name());
-            PassStatus status = PassStatus.of(each.verdict());
-            blocks.add(name.then(status.tone(), status.text()));
-            blocks.add(evidence(each.unmet()));
-        }
+        blocks.add(summary.screen().limitTable().asRecords());
+        requirements.forEach(each -> blocks.add(evidence(each.unmet())));
+        blocks.addAll(summary.screen().workloadBlocks());
         cause().forEach(each -> blocks.add(each.only(FULL)));
         warnings().forEach(each -> blocks.add(each.only(FULL)));
         return new Section("answer", "", blocks);
@@ -193,14 +178,12 @@ public final class RunReport {
         return blocks;
     }
 
-    /** Returns the cause of the outage, and all its phases. */
+    /** Returns the cause, the condition, and all phases of the outage. */
     private List<ReportText> cause() {
-        List<ReportText> blocks = new ArrayList<>();
-        summary.cause().forEach(each -> blocks.add(new ReportText(Tone.STRONG, "Cause").then(Tone.PLAIN, each)));
-        WorstOutage.explained(result)
+        List<ReportText> blocks =
+                new ArrayList<>(SummaryScreen.blocks(summary.screen().explanation()));
+        Optional.ofNullable(summary.screen().outage())
                 .filter(worst -> PhaseFigures.total(worst.time()) > 0
-                        && (result.confirmation() == null
-                                || result.confirmation().worst() == null)
                         && !worst.fault().kind().equals("delete"))
                 .ifPresent(worst -> blocks.add(breakdown(worst)));
         return blocks;
@@ -372,13 +355,6 @@ public final class RunReport {
         return result.safety().stream().filter(which).map(SafetyResult::check).toList();
     }
 
-    private Section expectations() {
-        ReportTable table = ExpectationTable.of(result);
-        String met =
-                Story.expectations(result, Verdict.MET) + " of " + table.rows().size() + " passed";
-        return new Section("expectations", "Expectations", table.isEmpty() ? "" : met, List.of(table));
-    }
-
     // ---- what it rests on
 
     private Section replications() {
@@ -420,7 +396,7 @@ public final class RunReport {
                 .figure("max", each -> runs.text(each, Scalar::max))
                 .table("Replications")
                 .atMost(REPLICATED_SHOWN);
-        String hint = "The summary shows the worst value of each figure. Charts, workload tables and traces show run 1."
+        String hint = "The summary shows the worst run. Charts, workload tables and traces show run 1."
                 + " In the distributions, a dot is one run, the line is the mean and the bar is its 95 % confidence interval. "
                 + (all.scalars().size() - rows.size())
                 + " other metrics, most of them identical in all runs, are in the result file.";
@@ -491,7 +467,15 @@ public final class RunReport {
         }
         blocks.add(new ReportText(same).only(FULL));
         blocks.add(new ReportText(Tone.SOFT, identity));
+        RunSummary shown = result.shownRun().run();
+        String ofScreen = "The first screen has seed " + shown.seed() + ", fingerprint " + shown.fingerprint() + ".";
+        if (result.decidingRun() != null && result.replications().count() == 1) {
+            blocks.add(new ReportText(Tone.SOFT, ofScreen));
+        }
         blocks.add(new CommandToRepeat(result.again()));
+        if (result.decidingRun() != null && result.replications().count() > 1) {
+            blocks.addAll(new CommandLabel(ofScreen, true).blocks(result.shownRunCommand()));
+        }
         blocks.add(new ReportText(Tone.SOFT, size).only(FULL));
         return new Section("again", "Reproduce", blocks);
     }

@@ -9,7 +9,7 @@ import dsqlsim.render.document.ReportTable;
 import dsqlsim.render.document.ReportTable.CellKind;
 import dsqlsim.render.document.ReportTable.TableColumn;
 import dsqlsim.render.document.TableOf;
-import dsqlsim.render.summary.ExpectationTable;
+import dsqlsim.render.summary.ExpectationFigure;
 import dsqlsim.render.summary.IntervalTable;
 import dsqlsim.render.summary.SharedLines;
 import dsqlsim.report.Confirmation;
@@ -231,7 +231,7 @@ final class RunRows {
     public static ReportText cell(List<ExpectationResult> all, String text, boolean judges) {
         for (ExpectationResult each : all) {
             if (each.text().equals(text)) {
-                String found = ExpectationTable.value(each);
+                String found = ExpectationFigure.value(each);
                 PassStatus status = PassStatus.of(each.verdict());
                 return judges
                         ? new ReportText(status.tone(), (found + " " + status.text()).strip())
@@ -245,7 +245,7 @@ final class RunRows {
     static List<String> remarks(List<ExpectationResult> all) {
         return all.stream()
                 .filter(each -> each.verdict() != Verdict.MET && each.found() != null)
-                .filter(each -> !each.found().equals(ExpectationTable.value(each)))
+                .filter(each -> !each.found().equals(ExpectationFigure.value(each)))
                 .map(each -> "'" + each.text() + "' found " + each.found())
                 .toList();
     }

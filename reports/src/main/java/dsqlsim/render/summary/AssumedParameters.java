@@ -35,31 +35,22 @@ final class AssumedParameters {
 
     private AssumedParameters() {}
 
-    /**
-     * The statement on how far an RTO rests on an assumed timer.
-     *
-     * @param timer the timer whose plausible range exceeds the objective; null if {@code --ranges} measured the limit
-     * @param afterRange the same statement, for the place directly after that range
-     */
-    record RtoMargin(String timer, String sentence, String afterRange) {}
-
-    /** Returns the statement on the assumed parameters of the headline and the timeline that are not yet marked; none without any. */
-    static List<String> lines(RunResult result, List<TimelineLine> timeline, DecidingTimers marked) {
+    /** Returns the statement on the assumed parameters of the explained outage and of the timeline; none without any. */
+    static List<String> lines(RunResult result, List<TimelineLine> timeline) {
         Set<String> settings = new LinkedHashSet<>();
         mentioned(ofHeadline(result)).forEach(each -> settings.add(each.setting()));
         timeline.forEach(each -> settings.addAll(each.timers()));
-        settings.removeIf(each ->
-                !AssumedWaits.isAssumed(result, each) || marked.settings().contains(each));
+        settings.removeIf(each -> !AssumedWaits.isAssumed(result, each));
         List<String> sentences = new ArrayList<>();
         if (!settings.isEmpty()) {
             sentences.add("Not published: " + listed(result, settings) + ".");
         }
-        marked.margin().ifPresent(each -> sentences.add(each.sentence()));
+        margin(result).ifPresent(sentences::add);
         return sentences.isEmpty() ? List.of() : List.of(String.join(" ", sentences));
     }
 
     /** Returns the margin of the explained fault, or else of the first fault that has one; empty if an RTO is missed. */
-    static Optional<RtoMargin> margin(RunResult result) {
+    private static Optional<String> margin(RunResult result) {
         List<FaultResult> faults = new ArrayList<>(result.faults());
         WorstOutage.explained(result).ifPresent(each -> faults.add(0, RunAsWritten.sameFault(result, each.fault())));
         if (faults.stream().anyMatch(WorstOutage::missesRto)) {
@@ -67,18 +58,8 @@ final class AssumedParameters {
         }
         return faults.stream()
                 .filter(AssumedParameters::hasRtoObjective)
-                .map(each -> measuredLimit(result, each).or(() -> beyondObjective(result, each)))
-                .filter(Optional::isPresent)
-                .map(Optional::orElseThrow)
+                .flatMap(each -> measuredLimit(result, each).or(() -> beyondObjective(result, each)).stream())
                 .findFirst();
-    }
-
-    /** Returns the statement on the explained fault alone. A cause makes it even if an RTO is missed. */
-    static Optional<RtoMargin> marginOfCause(RunResult result) {
-        return WorstOutage.explained(result)
-                .map(each -> RunAsWritten.sameFault(result, each.fault()))
-                .filter(AssumedParameters::hasRtoObjective)
-                .flatMap(each -> beyondObjective(result, each));
     }
 
     /** Returns the sentence on the range of the outage that the summary explains; empty without {@code --ranges}. */
@@ -126,11 +107,6 @@ final class AssumedParameters {
 
     private static Stream<ParameterWait> waitsFor(RunResult result, String setting) {
         return ofHeadline(result).waits().stream().filter(each -> each.setting().equals(setting));
-    }
-
-    /** Returns the notable waits of a figure, without placements. */
-    static List<ParameterWait> timers(AssumedWaits figure) {
-        return mentioned(figure).stream().filter(each -> !isPlacement(each)).toList();
     }
 
     /** Returns the waits of the outage that the summary explains, or else of the pause in its headline. */
@@ -189,7 +165,7 @@ final class AssumedParameters {
     }
 
     /** Returns the statement on a fault that waited for a timer whose plausible range exceeds the objective. */
-    private static Optional<RtoMargin> beyondObjective(RunResult result, FaultResult fault) {
+    private static Optional<String> beyondObjective(RunResult result, FaultResult fault) {
         AssumedWaits figure = WorstOutage.of(result, List.of(fault))
                 .filter(each -> each.seconds() > 0)
                 .map(each -> AssumedWaits.of(result, each.time()))
@@ -202,12 +178,11 @@ final class AssumedParameters {
         return figure.waits().stream()
                 .filter(each -> exceedsObjective(result, fault, each))
                 .findFirst()
-                .map(each -> new RtoMargin(
-                        each.setting(), "The plausible range of " + each.setting() + excess, "That range" + excess));
+                .map(each -> "The plausible range of " + each.setting() + excess);
     }
 
     /** A pause within the latency margin is no outage, however small the objective is. */
-    static boolean exceedsObjective(RunResult result, FaultResult fault, ParameterWait timer) {
+    private static boolean exceedsObjective(RunResult result, FaultResult fault, ParameterWait timer) {
         return hasRtoObjective(fault)
                 && slowEndSeconds(result, timer)
                         > Math.max(
@@ -229,11 +204,10 @@ final class AssumedParameters {
                 .orElse(older ? wait.longest() : null));
     }
 
-    private static Optional<RtoMargin> measuredLimit(RunResult result, FaultResult fault) {
+    static Optional<String> measuredLimit(RunResult result, FaultResult fault) {
         return fault.rto().stream()
                 .filter(each -> each.range() != null && each.range().margin() != null)
                 .map(each -> "The RTO" + of(result, fault) + limit(each.range().margin()) + ".")
-                .map(each -> new RtoMargin(null, each, each))
                 .findFirst();
     }
 

@@ -1,24 +1,27 @@
 package dsqlsim.render.summary;
 
-import dsqlsim.render.document.Headline;
+import dsqlsim.render.narrative.FigureOverRuns;
 import dsqlsim.report.Confirmation;
 import dsqlsim.report.Confirmation.ConfirmedLimit;
 import dsqlsim.report.Confirmation.WorstSeed;
 import dsqlsim.report.ConfirmationText;
 import dsqlsim.report.FaultResult;
-import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.StatedLimit;
 import dsqlsim.report.StatedLimit.LimitForm;
+import dsqlsim.report.StudySummary;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
 import dsqlsim.text.Figures;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricName;
 import dsqlsim.words.Words;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The parts of a run's report that show its confirmation. Each is empty for a result without one. */
 public record ConfirmationReport(RunResult result) {
@@ -32,17 +35,39 @@ public record ConfirmationReport(RunResult result) {
         return confirmation().flatMap(Confirmation::deciding).filter(each -> each.doubt() == null);
     }
 
-    Optional<WorstSeed> worst() {
-        return confirmation().map(Confirmation::worst).filter(each -> each.outcome() != null);
+    /** A result of 0.14.0 has only sentences on its worst seed. */
+    Optional<WorstSeed> worstInWords() {
+        return confirmation()
+                .map(Confirmation::worst)
+                .filter(each -> each.outcome() != null && result.decidingRun() == null);
     }
 
-    /** Returns the headline of a pass that further seeds reversed. {@code stated} describes the stated runs. */
-    String headline(ConfirmedLimit limit, String stated) {
-        String worst = worst().map(each -> " With seed " + each.seed() + ": " + each.outcome())
+    /** Returns a sentence for each limit that further seeds did not pass, the deciding one first. */
+    List<String> reasons() {
+        return reversed().stream()
+                .flatMap(first -> Stream.concat(Stream.of(first), result.confirmation().limits().stream()))
+                .filter(each -> each.verdict() != Verdict.MET)
+                .distinct()
+                .map(each -> Words.capitalized(ConfirmationText.reason(each)) + ".")
+                .toList();
+    }
+
+    /** Returns the sentences on the seeds that kept a pass from being confirmed; empty if there are none. */
+    String reversal() {
+        String shown = result.decidingRun() == null
+                        || result.confirmation() == null
+                        || result.confirmation().worst() == null
+                ? ""
+                : " This is the worst of them.";
+        return reversed()
+                .map(each ->
+                        Words.capitalized(ConfirmationText.reason(each)) + "." + (each.pooled() == null ? shown : "")
+                                + worstInWords()
+                                        .map(seed -> " With seed " + seed.seed() + ": " + seed.outcome()
+                                                + " The figures below are from seed "
+                                                + result.run().seed() + ", which passed.")
+                                        .orElse(""))
                 .orElse("");
-        return Words.capitalized(ConfirmationText.reason(limit)) + "." + worst
-                + " The figures below are from seed " + result.run().seed() + ", which passed"
-                + (worst.isEmpty() ? ": " + stated : ".");
     }
 
     /** Returns a sentence, after a space, if stated runs fail where the share of all runs passes. */
@@ -63,43 +88,37 @@ public record ConfirmationReport(RunResult result) {
                 .orElse("");
     }
 
-    /** Returns the row that counts the seeds. */
-    Optional<Headline> seeds() {
+    /** Returns the figures of a limit over the seeds, and the number of seeds that miss it. */
+    String seeds(StatedLimit limit, @Nullable MetricKey key) {
         return confirmation()
-                .filter(each -> each.runs() > 1 && tolerance().isEmpty())
-                .map(each -> {
-                    PassStatus status = PassStatus.of(each.verdict());
-                    boolean pooled = each.limits().stream().anyMatch(limit -> limit.pooled() != null);
-                    String note = (each.missed() == 0 ? "none" : Figures.count(each.missed())) + " missed a limit"
-                            + (pooled && each.missed() > 0 ? "; steady figures are pooled" : "");
-                    return new Headline("Seeds", "", Figures.count(each.runs()), note, status.tone(), "", status);
-                });
+                .flatMap(all -> all.of(limit).map(each -> ConfirmationText.seeds(each, all.required())))
+                .filter(each -> !each.isEmpty())
+                .orElseGet(
+                        () -> key != null && FigureOverRuns.isRepeated(result) ? rangeOfRuns(key) : unconfirmed(limit));
     }
 
-    /** Returns the range of a limit's figure over the seeds. */
-    public String range(StatedLimit limit) {
-        return confirmation()
-                .flatMap(each -> each.of(limit))
-                .map(ConfirmationText::range)
-                .orElseGet(() -> unconfirmed(List.of(limit)));
+    /** Returns the range of a figure over the stated runs; empty for one run, and if the result has no such distribution. */
+    String rangeOfRuns(MetricKey key) {
+        boolean ofOnlyFault = result.faults().size() == 1
+                && key.arguments().isEmpty()
+                && key.period().covers(result.faults().getFirst().id());
+        String name = ofOnlyFault && key.name() == MetricName.RTO
+                ? StudySummary.DOWNTIME
+                : ofOnlyFault && key.name() == MetricName.DATA_AT_RISK ? StudySummary.DATA_AT_RISK : key.text();
+        boolean open = result.replications().summary() != null
+                && result.replications().summary().leavesOpen(name);
+        return FigureOverRuns.find(result, name)
+                .filter(each -> each.min() != null)
+                .map(each -> ConfirmationText.range(each.min(), each.max(), each.unit(), each.count())
+                        + (each.never() > 0 ? ", and no end in " + each.never() : open ? ", with lower bounds" : ""))
+                .orElse("");
     }
 
     /** Says if a limit passed with one seed, although another seed can miss it. */
-    private String unconfirmed(List<StatedLimit> limits) {
+    private String unconfirmed(StatedLimit limit) {
         boolean lucky = result.limits().stream()
-                .anyMatch(each -> limits.contains(each.limit()) && each.verdict() == Verdict.MET && !each.certain());
+                .anyMatch(each -> limit.equals(each.limit()) && each.verdict() == Verdict.MET && !each.certain());
         return lucky && result.replications().count() == 1 && result.run().measured() == null ? "one seed" : "";
-    }
-
-    /** Returns the range of one half of the objective of some faults: that of the fault with the worst figure. */
-    String range(LimitForm half, List<FaultResult> faults) {
-        return limits(half, faults).stream()
-                .filter(each -> each.most() != null)
-                .max(Comparator.comparing(ConfirmedLimit::most))
-                .map(ConfirmationText::range)
-                .orElseGet(() -> unconfirmed(faults.stream()
-                        .map(each -> new StatedLimit(half, each.id()))
-                        .toList()));
     }
 
     /** Returns the clause that says why further seeds did not pass one half of the objective of some faults. */

@@ -75,6 +75,39 @@ public final class ContentionReport {
         return none ? List.of() : new ContentionReport(result).findings();
     }
 
+    /** Returns a sentence on the source of most aborts; empty if there are too few to tell. */
+    static Optional<String> cause(RunResult result) {
+        Contention all = result.contention();
+        long blamed = all == null
+                ? 0
+                : all.tables().stream()
+                        .mapToLong(Contention.TableAborts::aborts)
+                        .sum();
+        if (all != null && all.injected() > blamed) {
+            return Optional.of("The fault injects most of the aborts.");
+        }
+        if (blamed <= HotRows.BURST || all.pairs().isEmpty()) {
+            return Optional.empty();
+        }
+        ContentionReport report = new ContentionReport(result);
+        List<RowAborts> hot = HotRows.of(result);
+        return Optional.of(
+                2 * hot.stream().mapToLong(RowAborts::aborts).sum() > blamed
+                        ? "Transactions conflict on "
+                                + (hot.size() > ROWS_SHOWN
+                                        ? HotRows.counted(hot)
+                                        : (hot.size() == 1 ? "the hot row " : "the hot rows ")
+                                                + Words.listed(hot.stream()
+                                                        .map(report::label)
+                                                        .toList()))
+                                + "."
+                        : "Transactions conflict on many rows"
+                                + (all.tables().size() > 1
+                                        ? ", most often of "
+                                                + all.tables().getFirst().table()
+                                        : "") + ".");
+    }
+
     private List<SummaryLine> findings() {
         List<SummaryLine> lines = new ArrayList<>();
         String end = FigureOverRuns.firstRun(result) + ".";

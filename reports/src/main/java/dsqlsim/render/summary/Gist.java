@@ -2,18 +2,17 @@ package dsqlsim.render.summary;
 
 import dsqlsim.diagnosis.AssumedWaits;
 import dsqlsim.diagnosis.FaultCategory;
-import dsqlsim.render.document.Headline;
 import dsqlsim.render.narrative.DataLoss;
 import dsqlsim.render.narrative.ErrorTable;
+import dsqlsim.render.narrative.FaultClause;
 import dsqlsim.render.narrative.FaultWords;
 import dsqlsim.render.narrative.FigureOverRuns;
-import dsqlsim.render.narrative.PeriodTitle;
+import dsqlsim.render.narrative.MetricWords;
 import dsqlsim.render.narrative.RunAsWritten;
-import dsqlsim.render.narrative.Story;
 import dsqlsim.render.narrative.VerdictDoubt;
 import dsqlsim.render.narrative.WorstOutage;
-import dsqlsim.report.Confirmation.ConfirmedLimit;
 import dsqlsim.report.Downtime;
+import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultDetail.FailingLoad;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.ObservedOutages;
@@ -21,12 +20,14 @@ import dsqlsim.report.OutageWithoutFault;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.SystemEvent;
-import dsqlsim.report.SafetyResult;
-import dsqlsim.report.SafetyResult.SafetyVerdict;
-import dsqlsim.report.Verdict;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.EventTypes;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricKind;
+import dsqlsim.vocabulary.MetricName;
+import dsqlsim.vocabulary.MetricPeriod;
+import dsqlsim.vocabulary.MetricPeriod.PeriodType;
 import dsqlsim.words.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,8 +36,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The outcome of a run in a few sentences: downtime, data loss and safety violations. */
+/** The title of a run: the limit that decided its verdict, and then its downtime, data loss and other harm. */
 public final class Gist {
     /** An outage that outlasts the creation of a cluster by this much has another cause. */
     private static final double RECONNECT_SECONDS = 10;
@@ -49,6 +51,8 @@ public final class Gist {
         LOST_COMMITS,
         TOTAL_OUTAGE,
         PARTIAL_OUTAGE,
+        LIMITED_FIGURE,
+        RISE,
         NONE;
 
         static Harm ofOutage(boolean total) {
@@ -56,54 +60,218 @@ public final class Gist {
         }
     }
 
-    /** Some sentences on one event; empty if it did not happen. */
-    private record HeadlinePart(Harm harm, String text) {}
-
-    /** Begins with the worst event, such as {@code Writes in us-east-1 were unavailable for 4.14 s. No data was lost.} */
-    public static String of(RunResult result) {
-        ConfirmationReport seeds = new ConfirmationReport(result);
-        Optional<ConfirmedLimit> reversed = seeds.reversed();
-        if (reversed.isPresent()) {
-            return seeds.headline(reversed.get(), outcome(result));
+    /**
+     * Some sentences on one event. The first can be a clause, which its fault then precedes.
+     *
+     * @param limit the limit whose figure and bound the clause states; null if it states none
+     */
+    private record HeadlinePart(
+            Harm harm,
+            @Nullable FaultResult fault,
+            String clause,
+            @Nullable LimitRow limit,
+            String sentences) {
+        HeadlinePart(Harm harm, String sentences) {
+            this(harm, null, "", null, sentences);
         }
-        boolean untested = WorstOutage.hadNoEffect(result, result.faults())
-                && DataLoss.of(result, result.faults()).isNone();
-        return outcome(result)
+
+        boolean isUnmet() {
+            return limit != null && limit.isUnmet();
+        }
+    }
+
+    /** Returns a title such as {@code When us-east-2 failed, writes in us-east-1 were unavailable for 4 s (limit 30 s). No data was lost.} */
+    public static String of(RunResult result) {
+        return of(DecidingCase.of(result, List.of()));
+    }
+
+    static String of(DecidingCase chosen) {
+        RunResult result = chosen.result();
+        ConfirmationReport seeds = new ConfirmationReport(result);
+        if (seeds.worstInWords().isPresent()) {
+            return seeds.reversal();
+        }
+        RunResult run = chosen.run();
+        boolean untested = WorstOutage.hadNoEffect(run, run.faults())
+                && DataLoss.of(run, run.faults()).isNone();
+        // The doubts of the stated runs count, unless further seeds have reversed their pass.
+        RunResult doubted = seeds.reversed().isPresent() ? run : result;
+        PassStatus status = PassStatus.of(result);
+        return outcome(chosen, seeds.reversal())
                 + seeds.tolerance()
-                + (untested ? "" : RunCaveats.of(result) + VerdictDoubt.sentence(result));
+                + (untested ? "" : RunCaveats.of(doubted) + VerdictDoubt.facts(result))
+                + (status == PassStatus.NO_OBJECTIVES ? missingObjective(result) : "")
+                + (status == PassStatus.UNKNOWN ? RunCaveats.remedy(doubted) : "");
+    }
+
+    private static String missingObjective(RunResult result) {
+        List<String> lines = result.faults().stream()
+                .filter(each -> !FaultWords.isResponse(each) && each.noEffect() == null)
+                .map(each -> "'" + each.disruption() + ": {rto: 30s, rpo: 0s}'")
+                .distinct()
+                .toList();
+        return lines.isEmpty()
+                ? " For a verdict, add 'expect: [abort-rate < 5%]' with your limit."
+                : " No objective applies: under 'objectives', add " + Words.listed(lines) + " with your limits.";
     }
 
     /** Returns what happened in a run, without the doubts about its verdict. */
     public static String outcome(RunResult result) {
+        return outcome(DecidingCase.of(result, List.of()), "");
+    }
+
+    /** {@code seeds} follows the limits that did not pass. */
+    private static String outcome(DecidingCase chosen, String seeds) {
+        List<HeadlinePart> all = harms(chosen);
+        for (LimitRow row : chosen.stated()) {
+            if (all.stream()
+                    .noneMatch(each -> each.limit != null && (each.limit == row || isSameFigure(each.limit, row)))) {
+                all.add(limited(chosen, row));
+            }
+        }
+        all.addAll(rises(chosen));
+        all.sort(Comparator.comparing((HeadlinePart each) -> !(each.isUnmet() && each.limit == chosen.deciding()))
+                .thenComparing(each -> !each.isUnmet())
+                .thenComparing(HeadlinePart::harm));
+        all.add(all.isEmpty() || !all.getFirst().isUnmet() ? all.size() : 1, new HeadlinePart(Harm.NONE, seeds));
+        List<String> sentences = new ArrayList<>();
+        String named = null;
+        for (HeadlinePart part : all) {
+            if (!part.clause.isEmpty()) {
+                boolean opens = part.fault != null && !part.fault.id().equals(named);
+                sentences.add((opens
+                                ? FaultClause.opening(chosen.run(), part.fault) + ", " + part.clause
+                                : Words.capitalized(part.clause))
+                        + ".");
+                named = opens ? part.fault.id() : named;
+            }
+            sentences.add(part.sentences.strip());
+        }
+        sentences.removeIf(String::isEmpty);
+        return String.join(" ", sentences);
+    }
+
+    private static boolean isSameFigure(LimitRow one, LimitRow other) {
+        return one.metric().kind() == other.metric().kind()
+                && one.figure().value().equals(other.figure().value());
+    }
+
+    private static List<HeadlinePart> harms(DecidingCase chosen) {
+        RunResult result = chosen.run();
         DataLoss loss = DataLoss.of(result, result.faults());
         boolean untested = WorstOutage.hadNoEffect(result, result.faults()) && loss.isNone();
-        List<HeadlinePart> outages = result.faults().isEmpty() || untested ? List.of() : outages(result);
+        List<HeadlinePart> outages = result.faults().isEmpty() || untested ? List.of() : outages(chosen);
         List<HeadlinePart> all = new ArrayList<>(outages);
-        all.add(new HeadlinePart(Harm.SAFETY_VIOLATION, SafetyWords.violations(result)));
+        LimitRow safety = chosen.limits().stream()
+                .filter(each -> each.is(MetricKind.SAFETY) && each.limit() == null)
+                .findFirst()
+                .orElse(null);
+        // A violation can also precede the faults, so several of them leave it without one.
+        FaultResult only = result.faults().size() == 1 ? chosen.fault() : null;
+        all.add(new HeadlinePart(Harm.SAFETY_VIOLATION, only, SafetyWords.violations(result), safety, ""));
         all.add(new HeadlinePart(
                 harmWithoutFault(result), untested ? outageWithoutFault(result) : normalOperation(result)));
         all.add(new HeadlinePart(Harm.NONE, notCompleted(result)));
         if (untested) {
             all.add(new HeadlinePart(
-                    Harm.NONE, "No fault was tested: " + result.faults().get(0).noEffect() + "."));
+                    Harm.NONE,
+                    "No fault was tested" + (hasOtherRuns(chosen.result()) ? " in this run: " : ": ")
+                            + result.faults().get(0).noEffect() + "."));
         } else {
             if (outages.isEmpty()) {
-                all.add(new HeadlinePart(
-                        Harm.NONE, result.faults().isEmpty() ? withoutFaults(result) : withoutOutage(result)));
+                all.add(
+                        result.faults().isEmpty()
+                                ? new HeadlinePart(Harm.NONE, withoutFaults(chosen))
+                                : withoutOutage(chosen));
             }
             all.add(new HeadlinePart(Harm.NONE, ScalingReport.catchUp(result)));
         }
         String overwritten = overwrittenWithoutFault(result, !loss.destroysData());
         if (!loss.isNone() || !(untested || result.faults().isEmpty() || !overwritten.isEmpty())) {
-            all.add(new HeadlinePart(loss.destroysData() ? Harm.LOST_COMMITS : Harm.NONE, loss.sentences()));
+            all.add(dataLoss(chosen, loss));
         }
         all.add(new HeadlinePart(Harm.LOST_COMMITS, overwritten));
-        all.add(new HeadlinePart(Harm.LOST_COMMITS, SafetyWords.duplicates(result)));
-        return all.stream()
-                .sorted(Comparator.comparing(HeadlinePart::harm))
-                .map(each -> each.text().strip())
-                .filter(each -> !each.isEmpty())
-                .collect(Collectors.joining(" "));
+        all.add(new HeadlinePart(Harm.LOST_COMMITS, SafetyWords.duplicates(chosen.result())));
+        return all;
+    }
+
+    private static boolean hasOtherRuns(RunResult result) {
+        return FigureOverRuns.isRepeated(result)
+                || (result.confirmation() != null && result.confirmation().runs() > 1);
+    }
+
+    /** The sentences on the data follow the figure of their limit, if the title states that limit. */
+    private static HeadlinePart dataLoss(DecidingCase chosen, DataLoss loss) {
+        Harm harm = loss.destroysData() ? Harm.LOST_COMMITS : Harm.NONE;
+        return chosen.stated().stream()
+                .filter(each -> each.is(MetricKind.DATA_LOSS))
+                .findFirst()
+                .map(each -> limited(chosen, each))
+                .map(each -> new HeadlinePart(harm, each.fault, each.clause, each.limit, besideLimit(each.limit, loss)))
+                .orElseGet(() -> new HeadlinePart(harm, loss.sentences()));
+    }
+
+    /** A limit on the data at risk has already stated that figure. */
+    private static String besideLimit(LimitRow row, DataLoss loss) {
+        if (row.metric().name() != MetricName.DATA_AT_RISK || loss.exposure() == null || loss.grows()) {
+            return loss.sentences();
+        }
+        return loss.isNone()
+                ? "No data was lost in this run."
+                : loss.withoutExposure().sentences();
+    }
+
+    /** States the figure and the bound of a limit. */
+    private static HeadlinePart limited(DecidingCase chosen, LimitRow row) {
+        RunResult run = chosen.run();
+        MetricKey key = row.metric();
+        boolean onlyLoss = key.name() == MetricName.DATA_AT_RISK
+                && DataLoss.of(run, row.fault() == null ? run.faults() : List.of(row.fault()))
+                                .exposure()
+                        == null;
+        MetricKey named = onlyLoss ? key.named(MetricName.RPO, null) : key;
+        boolean ofFault = row.fault() != null && key.period().is(PeriodType.DURING);
+        String name = MetricWords.name(run, named.in(ofFault ? MetricPeriod.WHOLE : key.period()))
+                + (ExpectationFigure.coversAllWorkloads(run, key) ? " of all workloads" : "")
+                + (ExpectationFigure.coversWholeRun(run, key) ? " over the whole run" : "");
+        String figure = row.figure().value();
+        FaultResult fault = !row.isAboutFaults()
+                ? null
+                : row.fault() != null ? row.fault() : run.faults().size() == 1 ? chosen.fault() : null;
+        return new HeadlinePart(
+                Harm.LIMITED_FIGURE,
+                fault,
+                "the " + name + " was " + (figure.isEmpty() ? "unknown" : figure) + row.against(),
+                row,
+                "");
+    }
+
+    /** States the largest notable rise of an abort rate, and of a latency. */
+    private static List<HeadlinePart> rises(DecidingCase chosen) {
+        boolean several = chosen.run().workloads().size() > 1;
+        List<HeadlinePart> parts = new ArrayList<>();
+        chosen.workloads()
+                .mostAborts()
+                .ifPresent(each -> parts.add(new HeadlinePart(
+                        Harm.RISE,
+                        chosen.fault(),
+                        "the abort rate" + (several ? " of " + each.workload().name() : "") + " rose from "
+                                + CaseWorkloads.abortRate(each.before()) + " to "
+                                + CaseWorkloads.abortRate(each.after()),
+                        null,
+                        "")));
+        chosen.workloads()
+                .mostSlowed()
+                .ifPresent(each -> parts.add(new HeadlinePart(
+                        Harm.RISE,
+                        chosen.fault(),
+                        "the mean " + CaseWorkloads.operation(each.workload())
+                                + (several ? " of " + each.workload().name() : "") + " took "
+                                + Figures.duration(each.after().whole().mean()) + " instead of "
+                                + Figures.duration(each.before().whole().mean()),
+                        null,
+                        "")));
+        return parts;
     }
 
     private static Harm harmWithoutFault(RunResult result) {
@@ -194,12 +362,10 @@ public final class Gist {
                         .isPresent());
     }
 
-    /** The same, split into sentences. */
-    public static List<String> sentences(RunResult result) {
-        return Words.split(of(result));
-    }
-
-    private static String withoutFaults(RunResult result) {
+    private static String withoutFaults(DecidingCase chosen) {
+        RunResult result = chosen.run();
+        boolean limited =
+                chosen.stated().stream().anyMatch(each -> each.metric().equals(MetricKey.of(MetricName.ABORT_RATE)));
         long offered = FigureOverRuns.sum(result, each -> each.transactions().offered());
         if (offered == 0) {
             return "No transaction was sent.";
@@ -218,7 +384,7 @@ public final class Gist {
             return "No transaction finished" + FigureOverRuns.firstRun(result) + ". No fault was injected.";
         }
         return Figures.count(succeeded) + " of " + Figures.count(offered) + " transactions succeeded"
-                + (aborted == 0
+                + (aborted == 0 || limited
                         ? ""
                         : ", and " + Figures.share((double) aborted / (aborted + committed), aborted + committed)
                                 + " of attempts aborted")
@@ -227,53 +393,70 @@ public final class Gist {
                 + unfinished + " No fault was injected.";
     }
 
-    private static List<HeadlinePart> outages(RunResult result) {
+    private static List<HeadlinePart> outages(DecidingCase chosen) {
+        RunResult result = chosen.run();
         List<HeadlinePart> parts = new ArrayList<>();
         Optional<WorstOutage> worst = WorstOutage.ofRun(result).filter(each -> each.seconds() > 0);
         worst.ifPresent(longest -> {
             Optional<WorstOutage> missed = shorterMiss(result, longest);
-            missed.ifPresent(each -> parts.add(
-                    new HeadlinePart(Harm.ofOutage(each.isTotal()), ofFault(result, each, true) + each.sentence())));
+            missed.ifPresent(each -> parts.add(outage(chosen, each, "")));
             // A longer degradation must not hide that the service stopped.
             Optional<WorstOutage> stop = longest.isTotal() ? Optional.empty() : longest.longestStop();
             stop = stop.filter(each -> !each.time().equals(longest.time())
                     && missed.filter(other ->
                                     other.fault().id().equals(each.fault().id()))
                             .isEmpty());
-            stop.ifPresent(each ->
-                    parts.add(new HeadlinePart(Harm.TOTAL_OUTAGE, ofFault(result, each, true) + each.sentence())));
+            stop.ifPresent(each -> parts.add(outage(chosen, each, "")));
             Optional<String> told = stop.filter(each -> each.fault().equals(longest.fault()))
                     .map(each -> each.time().operation());
             String others = Stream.of("write", "read")
                     .filter(each -> !told.equals(Optional.of(each)))
                     .map(longest::other)
                     .collect(Collectors.joining());
-            parts.add(new HeadlinePart(
-                    Harm.ofOutage(longest.isTotal()),
-                    ofFault(
-                                    result,
-                                    longest,
-                                    missed.isPresent()
-                                            || (longest.degraded().isPresent() && !longest.mayStopForAnotherFault()))
-                            + longest.sentence()
-                            + others));
+            parts.add(outage(chosen, longest, others));
         });
         result.faults().stream()
                 .filter(each -> WorstOutage.isUnknown(each)
                         && each.findings().failingLoad() == null
                         && !WorstOutage.reason(each).equals(each.findings().notCompleted()))
                 .findFirst()
-                .ifPresent(fault -> parts.add(
-                        worst.filter(each -> !WorstOutage.isUnknown(each.fault()))
-                                        .isPresent()
-                                ? parts.size()
-                                : 0,
-                        new HeadlinePart(
-                                Harm.ofOutage(fault.rto().stream().anyMatch(WorstOutage::stopsService)),
-                                "The RTO"
-                                        + (result.faults().size() > 1 ? " of the " + PeriodTitle.described(fault) : "")
-                                        + " is unknown: " + WorstOutage.reason(fault) + ".")));
+                .ifPresent(fault -> {
+                    LimitRow limit = chosen.downtimeLimit(fault).orElse(null);
+                    parts.add(
+                            worst.filter(each -> !WorstOutage.isUnknown(each.fault()))
+                                            .isPresent()
+                                    ? parts.size()
+                                    : 0,
+                            new HeadlinePart(
+                                    Harm.ofOutage(fault.rto().stream().anyMatch(WorstOutage::stopsService)),
+                                    fault,
+                                    "the RTO is unknown" + (limit == null ? "" : limit.against()) + ": "
+                                            + WorstOutage.reason(fault),
+                                    limit,
+                                    ""));
+                });
         return parts;
+    }
+
+    /** An outage states its limit only if that limit judges the same length. */
+    private static HeadlinePart outage(DecidingCase chosen, WorstOutage outage, String others) {
+        FaultResult judged = RunAsWritten.sameFault(chosen.run(), outage.fault());
+        LimitRow limit = chosen.downtimeLimit(judged)
+                .filter(_ -> !WorstOutage.isUnknown(judged) && judged.findings().rtoFrom() == null)
+                .filter(each -> Double.isInfinite(outage.seconds())
+                        ? !judged.downtime().is(ExtentKind.MEASURED)
+                        : each.value() != null
+                                && Figures.duration(each.value()).equals(Figures.duration(outage.seconds())))
+                .orElse(null);
+        String repair = PassCondition.waitsForRepair(judged) && outage.isTotal() && (limit == null || limit.isUnmet())
+                ? " The outage lasted until the repair."
+                : "";
+        return new HeadlinePart(
+                Harm.ofOutage(outage.isTotal()),
+                judged,
+                outage.clause() + (limit == null ? "" : limit.against()),
+                limit,
+                outage.remarks() + others + repair);
     }
 
     /** Returns the longest outage that misses its objective, if no fault of the run's longest outage does. */
@@ -286,25 +469,35 @@ public final class Gist {
                 : WorstOutage.of(result, missed).filter(each -> each.seconds() > 0);
     }
 
-    private static String withoutOutage(RunResult result) {
+    private static HeadlinePart withoutOutage(DecidingCase chosen) {
+        RunResult result = chosen.run();
         if (FailingLoad.of(result).isPresent()) {
-            return "The RTO cannot be verified at this load.";
+            return new HeadlinePart(Harm.NONE, "The RTO cannot be verified at this load.");
         }
-        String none = normalOperation(result).isEmpty() ? "There was no outage" : "No fault caused a further outage";
-        return degraded(result).orElse(none + ".")
-                + unserved(result)
-                + CommitChange.doubled(result)
-                + pause(result)
-                + schemaConflicts(result);
-    }
-
-    /** Returns the title of an outage's fault if the run has several, and the sentence alone would not tell them apart. */
-    private static String ofFault(RunResult result, WorstOutage outage, boolean ambiguous) {
+        String rest = unserved(result) + pause(result) + schemaConflicts(result);
+        Optional<String> degraded = degraded(result);
+        if (degraded.isPresent()) {
+            return new HeadlinePart(Harm.NONE, chosen.fault(), "there was no outage", null, degraded.get() + rest);
+        }
+        if (!normalOperation(result).isEmpty()) {
+            return new HeadlinePart(Harm.NONE, "No fault caused a further outage." + rest);
+        }
+        LimitRow limit = Optional.ofNullable(chosen.fault())
+                .flatMap(chosen::downtimeLimit)
+                .filter(each -> !each.isUnmet())
+                .orElse(null);
         boolean several = result.faults().stream()
                         .filter(each -> !FaultWords.isResponse(each))
                         .count()
                 > 1;
-        return several && ambiguous ? FaultWords.title(outage.fault()) + ": " : "";
+        return several
+                ? new HeadlinePart(Harm.NONE, "No fault caused an outage." + rest)
+                : new HeadlinePart(
+                        Harm.NONE,
+                        chosen.fault(),
+                        "there was no outage" + (limit == null ? "" : limit.against()),
+                        limit,
+                        rest);
     }
 
     /** Returns a space and a sentence on the failed and the late requests. Older files do not count the late ones. */
@@ -396,50 +589,6 @@ public final class Gist {
         return WorstOutage.explained(result)
                 .flatMap(worst -> FaultWords.range(result, RunAsWritten.sameFault(result, worst.fault())))
                 .or(() -> AssumedParameters.first(result, AssumedParameters.ofHeadline(result)));
-    }
-
-    /** The counts behind the status: {@code Objectives 2/2, expectations 6/6, safety checks 12/12 passed.} */
-    public static String verdict(RunResult result) {
-        List<String> parts = new ArrayList<>();
-        List<PassStatus> objectives = new RunFigures(result)
-                .recovery().stream()
-                        .map(Headline::status)
-                        .filter(Objects::nonNull)
-                        .toList();
-        add(
-                parts,
-                "objectives",
-                objectives.stream().filter(each -> each == PassStatus.PASS).count(),
-                objectives.size());
-        add(
-                parts,
-                "expectations",
-                Story.expectations(result, Verdict.MET),
-                result.expectations().size());
-        List<SafetyResult> checks = result.safety().stream()
-                .filter(check -> check.verdict() != SafetyVerdict.NOT_PROMISED && !check.idle())
-                .toList();
-        add(
-                parts,
-                "safety checks",
-                checks.stream()
-                        .filter(check -> check.verdict() == SafetyVerdict.OK)
-                        .count(),
-                checks.size());
-        long expected = checks.stream().filter(SafetyResult::expected).count();
-        String passed = parts.isEmpty()
-                ? ""
-                : "Passed: " + String.join(", ", parts)
-                        + (expected == 0 ? "" : " (" + Figures.counted(expected, "expected violation") + ")") + ".";
-        return PassStatus.of(result) == PassStatus.NO_OBJECTIVES
-                ? ("No objective or expectation applies to this run. " + passed).strip()
-                : passed;
-    }
-
-    private static void add(List<String> parts, String what, long passed, long all) {
-        if (all > 0) {
-            parts.add(what + " " + passed + "/" + all);
-        }
     }
 
     /** One line for each safety check, objective and expectation that failed or could not be judged; empty if the run passed. */

@@ -42,7 +42,7 @@ public final class IntervalTable {
     private static final int INDENT = 2;
 
     /** A blank line of the terminal. */
-    private static final ReportText GAP = new ReportText("").only(ComposedReport.Importance.BRIEF);
+    static final ReportText GAP = new ReportText("").only(ComposedReport.Importance.BRIEF);
 
     /** Results before 0.9.0 have one latency for reads and writes. */
     private static final String TRANSACTION = "transaction";

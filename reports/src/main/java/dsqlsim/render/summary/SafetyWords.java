@@ -22,7 +22,7 @@ public final class SafetyWords {
 
     private SafetyWords() {}
 
-    /** Returns a space and a sentence that counts the anomalies of all violated checks, expected or not; empty without one. */
+    /** Returns a clause that counts the anomalies of all violated checks, expected or not; empty without one. */
     public static String violations(RunResult result) {
         Map<String, Long> counts = new LinkedHashMap<>();
         for (SafetyResult check : result.safety()) {
@@ -33,7 +33,7 @@ public final class SafetyWords {
         }
         List<String> found = new ArrayList<>();
         counts.forEach((noun, count) -> found.add(Figures.counted(count, noun)));
-        return found.isEmpty() ? "" : " The safety checks found " + Words.listed(found) + ".";
+        return found.isEmpty() ? "" : "the safety checks found " + Words.listed(found);
     }
 
     /** Returns a clause with the time of a check's first violation, after a comma; empty if the result has none. */

@@ -5,8 +5,6 @@ import dsqlsim.diagnosis.BilledInstances;
 import dsqlsim.diagnosis.DetectorNotes;
 import dsqlsim.diagnosis.FaultCategory;
 import dsqlsim.diagnosis.OutageCause;
-import dsqlsim.diagnosis.PoolNotes;
-import dsqlsim.render.document.Headline;
 import dsqlsim.render.document.TimelineLine;
 import dsqlsim.render.narrative.DataLoss;
 import dsqlsim.render.narrative.DatabaseName;
@@ -14,13 +12,13 @@ import dsqlsim.render.narrative.ErrorTable;
 import dsqlsim.render.narrative.FaultWords;
 import dsqlsim.render.narrative.FigureOverRuns;
 import dsqlsim.render.narrative.MistakeStory;
-import dsqlsim.render.narrative.OutageParts;
 import dsqlsim.render.narrative.PeriodTitle;
 import dsqlsim.render.narrative.PhaseFigures;
 import dsqlsim.render.narrative.RunAsWritten;
 import dsqlsim.render.narrative.ServiceScope;
 import dsqlsim.render.narrative.Story;
 import dsqlsim.render.narrative.SuspectedPart;
+import dsqlsim.render.narrative.VerdictDoubt;
 import dsqlsim.render.narrative.VerdictWords;
 import dsqlsim.render.narrative.WorstOutage;
 import dsqlsim.report.CostRange;
@@ -30,8 +28,6 @@ import dsqlsim.report.FailureHarm;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.InputDetail;
 import dsqlsim.report.OutageEvidence.DecidingWait;
-import dsqlsim.report.PassStatus;
-import dsqlsim.report.ReplayedOutage;
 import dsqlsim.report.Replications;
 import dsqlsim.report.Requirement;
 import dsqlsim.report.RpoExposure;
@@ -42,15 +38,10 @@ import dsqlsim.report.RunEstimate;
 import dsqlsim.report.RunInputs;
 import dsqlsim.report.RunInputs.WorkloadInputs;
 import dsqlsim.report.RunResult;
-import dsqlsim.report.RunStatus;
-import dsqlsim.report.SafetyResult;
-import dsqlsim.report.SafetyResult.SafetyVerdict;
 import dsqlsim.report.StudySummary;
 import dsqlsim.report.SummaryLine;
 import dsqlsim.report.Verdict;
 import dsqlsim.text.Figures;
-import dsqlsim.vocabulary.RecoveryPhase;
-import dsqlsim.words.Tone;
 import dsqlsim.words.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,42 +77,52 @@ public final class Summarizer {
 
     /** Summarizes a result of any release. */
     public static StudySummary studyOf(RunResult result) {
-        Summary all = summaryOf(result);
-        return StudySummary.of(result, all.states(), all.downtime(), all.dataAtRisk(), all.cost());
+        Summarizer all = new Summarizer(result);
+        StudySummary runs = result.replications().summary();
+        boolean tested = !result.faults().isEmpty() && !WorstOutage.hadNoEffect(result, result.faults());
+        return StudySummary.of(
+                result,
+                StateTable.states(result),
+                runs != null ? runs.downtime() : tested ? all.downtime() : null,
+                runs != null ? runs.dataAtRisk() : tested ? all.dataAtRisk() : null,
+                all.cost());
     }
 
     public Summary summary(List<Requirement> requirements) {
         Ruling ruling = Rulings.of(result, requirements);
-        boolean tested = !result.faults().isEmpty() && !WorstOutage.hadNoEffect(result, result.faults());
         List<TimelineLine> timeline = EventTimeline.of(result);
-        StudySummary runs = result.replications().summary();
-        DecidingTimers timers = DecidingTimers.of(result);
+        FirstScreen screen = FirstScreen.of(result, requirements);
+        Summarizer shown = new Summarizer(result.shownRun());
         return new Summary(
                 ruling.status(),
                 ruling.reasons().stream()
                         .map(each -> RunCaveats.withoutNamedDoubt(result, each))
                         .toList(),
                 subject(),
-                Gist.of(result)
-                        + (ruling.status() == PassStatus.NO_OBJECTIVES ? missingObjective() : "")
-                        + (ruling.status() == PassStatus.UNKNOWN ? RunCaveats.remedy(result) : ""),
-                inputs(),
-                runs != null ? runs.downtime() : tested ? downtime() : null,
-                runs != null ? runs.dataAtRisk() : tested ? dataAtRisk() : null,
-                cost(),
-                measures(requirements),
-                StateTable.states(result),
+                screen,
+                shown.inputs(),
                 IntervalTable.text(result),
                 timeline,
-                cause(timers),
-                timers.ofPauses(),
-                findings(),
-                assumed(timeline, timers),
+                shown.findings(AssumedParameters.range(result)),
+                assumed(timeline),
+                further(screen),
                 result.warnings().stream()
                         .filter(each -> !isAssumption(each) && !VerdictReasons.replaces(result, each))
                         .filter(each -> RunCaveats.namedDoubts(result).stream()
                                 .noneMatch(named -> named.text().equals(each)))
                         .toList());
+    }
+
+    /** Returns the replays of settings that no user can change, and the commands that test more. */
+    private String further(FirstScreen screen) {
+        List<String> sentences = new ArrayList<>();
+        Optional.ofNullable(screen.outage()).ifPresent(outage -> {
+            sentences.addAll(new OutageReplays(result.shownRun(), outage).details());
+            if (outage.cause().isPresent() && outage.causes().stream().anyMatch(WorstOutage::missesRto)) {
+                sentences.add("To test remedies, run 'dsqlsim assess'.");
+            }
+        });
+        return (String.join(" ", sentences) + VerdictDoubt.steps(result)).strip();
     }
 
     private RunAccount account(Function<DecidingWait, String> realValue) {
@@ -164,7 +165,7 @@ public final class Summarizer {
                 wait.filter(each -> AssumedWaits.isAssumed(result, each.setting()))
                         .isPresent(),
                 misses(realValue));
-        List<String> assumed = assumed(EventTimeline.of(result), DecidingTimers.none(result));
+        List<String> assumed = assumed(EventTimeline.of(result));
         AssumedParameters.range(result).ifPresent(assumed::add);
         return new RunAccount(
                 run.seed(),
@@ -210,17 +211,6 @@ public final class Summarizer {
         return result.scenario().name() + " on " + DatabaseName.of(result) + " ("
                 + (estimate == null ? result.run().origin() : estimate.label())
                 + (statistic.isEmpty() ? "" : ", " + statistic) + new ConfirmationReport(result).basis() + ")";
-    }
-
-    private String missingObjective() {
-        List<String> lines = result.faults().stream()
-                .filter(each -> !FaultWords.isResponse(each) && each.noEffect() == null)
-                .map(each -> "'" + each.disruption() + ": {rto: 30s, rpo: 0s}'")
-                .distinct()
-                .toList();
-        return lines.isEmpty()
-                ? " For a verdict, add 'expect: [abort-rate < 5%]' with your limit."
-                : " No objective applies: under 'objectives', add " + Words.listed(lines) + " with your limits.";
     }
 
     /** An outage without an end, in any fault or run, makes the result a lower bound. */
@@ -383,148 +373,15 @@ public final class Summarizer {
                 : stated + (stated.isEmpty() ? "" : "; ") + "by default: " + String.join(", ", workload.defaults());
     }
 
-    private List<Headline> measures(List<Requirement> requirements) {
-        RunFigures figures = new RunFigures(result);
-        List<Headline> measures = figures.recovery();
-        measures.addAll(abortRates());
-        figures.commit().ifPresent(measures::add);
-        measures.addAll(figures.requests());
-        List<SafetyResult> checks = result.safety().stream()
-                .filter(each -> each.verdict() != SafetyVerdict.NOT_PROMISED && !each.idle())
-                .toList();
-        if (!checks.isEmpty()) {
-            long passed = checks.stream()
-                    .filter(each -> each.verdict() == SafetyVerdict.OK)
-                    .count();
-            long expected = checks.stream().filter(SafetyResult::expected).count();
-            String note = expected == 0 ? "" : Figures.counted(expected, "expected violation");
-            Verdict verdict = Story.violations(result).isEmpty() ? Verdict.MET : Verdict.MISSED;
-            measures.add(judged("Safety checks", "safety", passed + " of " + checks.size(), note, verdict));
-        }
-        if (!result.expectations().isEmpty()) {
-            String met = Story.expectations(result, Verdict.MET) + " of "
-                    + result.expectations().size();
-            Verdict verdict = Verdict.worst(result.expectations().stream().map(ExpectationResult::verdict));
-            measures.add(judged("Expectations", "", met, "", verdict));
-        }
-        // The reasons have the counts unless all runs pass.
-        VerdictReasons.counts(result)
-                .filter(each -> result.replications().summary().status() == RunStatus.PASS)
-                .map(each -> Figures.count(result.replications().count()))
-                .ifPresent(all -> measures.add(judged("Runs", "", all + " of " + all, "", Verdict.MET)));
-        new ConfirmationReport(result).seeds().ifPresent(measures::add);
-        requirements.forEach(each -> measures.add(judged("Requirement", "", "", each.name(), each.verdict())));
-        return measures;
-    }
-
-    /** Returns the rate of the worst workload. An expectation judges all workloads together, so it adds their rate. */
-    private List<Headline> abortRates() {
-        List<Headline> rates = new ArrayList<>();
-        boolean limited =
-                result.expectations().stream().anyMatch(each -> each.text().startsWith("abort-rate"));
-        Optional<StateCards> cards = StateCards.of(result).filter(each -> limited || !each.onlyReads());
-        boolean worstRun = result.faults().isEmpty() && FigureOverRuns.isRepeated(result);
-        boolean several = result.workloads().size() > 1;
-        cards.filter(each -> !worstRun).map(StateCards::aborts).ifPresent(rates::add);
-        Double whole =
-                FigureOverRuns.highest(result, "abort-rate", result.metrics().get("abort-rate"));
-        if (whole != null && cards.isPresent() && (worstRun || (limited && several))) {
-            String note = (several ? "all workloads: " : "") + "whole run";
-            rates.add(new Headline("Abort rate", "abort-rate", Figures.share(whole), note, Tone.PLAIN));
-        }
-        return rates;
-    }
-
-    private static Headline judged(String label, String term, String value, String note, Verdict verdict) {
-        PassStatus status = PassStatus.of(verdict);
-        return new Headline(label, term, value, note, status.tone(), "", status);
-    }
-
     private static String causes(WorstOutage outage) {
         return Words.listed(
                 outage.causes().stream().map(PeriodTitle::described).distinct().toList());
     }
 
-    /** After a failed confirmation, the cause is that of the worst seed. */
-    private List<String> cause(DecidingTimers timers) {
-        return new ConfirmationReport(result)
-                .worst()
-                .map(run -> Optional.ofNullable(run.cause()).stream()
-                        .map(each -> "With seed " + run.seed() + ": " + each)
-                        .toList())
-                .or(() -> WorstOutage.explained(result).map(each -> cause(each, timers)))
-                .orElse(List.of());
-    }
-
-    private List<String> cause(WorstOutage outage, DecidingTimers timers) {
-        List<String> sentences = new ArrayList<>();
-        if (outage.fault().kind().equals("delete")) {
-            sentences.add("The scenario deletes the cluster.");
-            sentences.addAll(timers.ofCause());
-            return List.of(String.join(" ", sentences));
-        }
-        if (outage.cause().isPresent()) {
-            boolean assumed = AssumedParameters.namesWait(result, outage.time());
-            OutageCause cause =
-                    assumed ? OutageCause.withoutSetting(result, outage.time()) : OutageCause.of(result, outage.time());
-            sentences.add(
-                    (hasSeveralFaults() ? Words.capitalized(causes(outage)) + ": " + cause.clause() : cause.title())
-                            + (assumed ? PoolNotes.refusals(result, outage.time()) : "") + ".");
-        }
-        PhaseFigures.longest(outage.fault(), outage.time())
-                .ifPresent(each -> sentences.add("Longest phase" + outage.run() + ": " + each + "."));
-        sentences.addAll(replays(outage));
-        Optional.ofNullable(OutageCause.waitOf(outage.time()))
-                .map(DecidingWait::activeLeaders)
-                .ifPresent(
-                        each -> sentences.add("The model puts leaders in a region without clients. With all leaders in"
-                                + " the active one, as the DSQL paper places them (" + values(each) + ")"
-                                + outcome(each)));
-        sentences.addAll(timers.ofCause());
-        if (outage.cause().isPresent() && outage.causes().stream().anyMatch(WorstOutage::missesRto)) {
-            sentences.add("To test remedies, run 'dsqlsim assess'.");
-        }
-        return sentences.isEmpty() ? List.of() : List.of(String.join(" ", sentences));
-    }
-
-    /** Returns the results of the replays of a tested cause. For a withheld cause, they are those of the first wait that was refuted. */
-    private List<String> replays(WorstOutage outage) {
-        DecidingWait wait = OutageCause.waitOf(outage.time());
-        if (wait == null || wait.replays().isEmpty()) {
-            return List.of();
-        }
-        List<String> sentences = new ArrayList<>();
-        if (PhaseFigures.longest(outage.fault(), outage.time()).isEmpty()) {
-            sentences.add("Phases: " + OutageParts.sum(outage.time()) + ".");
-        }
-        ReplayedOutage shown = wait.replays()
-                .get(
-                        RecoveryPhase.UNEXPLAINED.is(wait.phase())
-                                ? 0
-                                : wait.replays().size() - 1);
-        for (ReplayedOutage each : wait.replays()) {
-            if (shown.set().keySet().stream().limit(1).anyMatch(each.set()::containsKey)) {
-                sentences.add("With " + values(each) + outcome(each));
-            }
-        }
-        return sentences;
-    }
-
-    private static String values(ReplayedOutage replay) {
-        List<String> values = new ArrayList<>();
-        replay.set().forEach((path, value) -> values.add(path + " = " + value));
-        return Words.listed(values);
-    }
-
-    private String outcome(ReplayedOutage replay) {
-        return (hasSeveralFaults() ? ", this downtime is " : ", the RTO is ") + (replay.open() ? "at least " : "")
-                + Figures.duration(replay.seconds()) + ".";
-    }
-
-    private List<SummaryLine> findings() {
+    private List<SummaryLine> findings(Optional<String> range) {
         List<SummaryLine> lines = new ArrayList<>();
         String end = FigureOverRuns.firstRun(result) + ".";
-        AssumedParameters.range(result).ifPresent(each -> add(lines, "Range", each));
+        range.ifPresent(each -> add(lines, "Range", each));
         add(lines, "Safety", SafetyWords.invariant(result));
         add(lines, "Safety", SafetyWords.kept(result));
         if (!FaultWords.incidents(result).isEmpty()) {
@@ -546,8 +403,8 @@ public final class Summarizer {
         return lines;
     }
 
-    private List<String> assumed(List<TimelineLine> timeline, DecidingTimers marked) {
-        List<String> lines = new ArrayList<>(AssumedParameters.lines(result, timeline, marked));
+    private List<String> assumed(List<TimelineLine> timeline) {
+        List<String> lines = new ArrayList<>(AssumedParameters.lines(result, timeline));
         lines.addAll(ServiceScope.crossings(result));
         if (ServiceScope.coversOnlyDatabase(result)) {
             lines.add("Application servers are assumed to survive. To model them, give 'application' a 'standby'.");

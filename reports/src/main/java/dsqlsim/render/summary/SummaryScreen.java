@@ -1,25 +1,18 @@
 package dsqlsim.render.summary;
 
 import dsqlsim.render.document.ComposedReport;
-import dsqlsim.render.document.ComposedReport.KeyFigures;
 import dsqlsim.render.document.ComposedReport.ReportBlock;
 import dsqlsim.render.document.ComposedReport.ReportHead;
 import dsqlsim.render.document.ComposedReport.ReportText;
 import dsqlsim.render.document.ComposedReport.Section;
-import dsqlsim.render.document.Headline;
 import dsqlsim.render.document.ReportTable;
-import dsqlsim.render.narrative.FigureOverRuns;
-import dsqlsim.render.narrative.WorstOutage;
 import dsqlsim.render.text.TerminalReport;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
-import dsqlsim.report.StatedLimit.LimitForm;
 import dsqlsim.report.SummaryLine;
 import dsqlsim.words.Tone;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Lays out a summary for the terminal. It leaves out only the end of a long list of stated keys. */
 public final class SummaryScreen {
@@ -42,12 +35,7 @@ public final class SummaryScreen {
     }
 
     public ComposedReport compose(List<ReportBlock> strip, Section replications, Section footer) {
-        List<String> reasons = new ArrayList<>(summary.reasons());
-        if (summary.measures().stream().noneMatch(each -> each.status() == PassStatus.UNKNOWN)) {
-            // The table of measures has the objectives.
-            reasons.removeAll(new RunFigures(result).failedObjectives(true));
-            reasons.removeAll(new RunFigures(result).failedObjectives(false));
-        }
+        FirstScreen screen = summary.screen();
         List<SummaryLine> caveats = new ArrayList<>(summary.assumptions());
         summary.warnings().forEach(each -> caveats.add(new SummaryLine(TerminalReport.WARNING, each)));
         PassStatus status = summary.status();
@@ -59,17 +47,17 @@ public final class SummaryScreen {
                         summary.subject(),
                         result.scenario().question(),
                         "",
-                        reasons),
+                        reasons(result, summary)),
                 List.of(
-                        part(List.of(new KeyFigures(measures(), FigureOverRuns.statistic(result)).table())),
-                        part(List.of(ExpectationTable.of(result))),
-                        part(List.of(WorkloadFigures.table(result))),
-                        part(replications.blocks().stream()
-                                .map(each -> each instanceof ReportTable table ? table.atMost(REPLICATED_SHOWN) : each)
-                                .toList()),
+                        part(List.of(screen.limitTable())),
+                        part(screen.workloadBlocks()),
                         part(blocks(summary.explanation())),
                         part(blocks(
                                 summary.inputs().stream().map(Clauses::capped).toList())),
+                        part(replications.blocks().stream()
+                                .map(each -> each instanceof ReportTable table ? table.atMost(REPLICATED_SHOWN) : each)
+                                .toList()),
+                        part(otherSeed(screen)),
                         EventTimeline.section(result, summary.timeline()),
                         part(IntervalTable.brief(result)),
                         part(strip),
@@ -81,23 +69,15 @@ public final class SummaryScreen {
         return new Section("run-summary", "", blocks);
     }
 
-    /** The headline already names the requests behind the only RTO. */
-    private List<Headline> measures() {
-        boolean named = result.faults().size() == 1
-                && !FigureOverRuns.isRepeated(result)
-                && summary.downtime() != null
-                && (summary.downtime().seconds() > 0
-                        || WorstOutage.isUnknown(result.faults().get(0)));
-        String range = Stream.of(
-                        new ConfirmationReport(result).range(LimitForm.RTO, result.faults()),
-                        new RunFigures(result).range(result.faults()).orElse(""))
-                .filter(each -> !each.isEmpty())
-                .collect(Collectors.joining("; "));
-        return summary.measures().stream()
-                .map(each -> named && each.definition().equals("rto")
-                        ? new Headline(
-                                each.label(), "rto", each.value(), range, each.tone(), each.objective(), each.status())
-                        : each)
-                .toList();
+    /** Returns the label of the details if they belong to another seed than the first screen. */
+    public static List<ReportText> otherSeed(FirstScreen screen) {
+        return screen.otherSeed().isEmpty() ? List.of() : List.of(new ReportText(Tone.UNSURE, screen.otherSeed()));
+    }
+
+    /** Returns the reasons for a verdict without those that the title and the table of limits state. */
+    public static List<String> reasons(RunResult result, Summary summary) {
+        List<String> reasons = new ArrayList<>(summary.reasons());
+        reasons.removeAll(VerdictReasons.onFirstScreen(result));
+        return reasons;
     }
 }

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The sentences that explain why {@code VerdictRules} did not pass a run or a comparison. */
 public final class VerdictReasons {
@@ -29,7 +30,21 @@ public final class VerdictReasons {
 
     /** Returns a line for each safety check, objective and expectation that failed or could not be judged. */
     public static List<String> of(RunResult result) {
-        return of(result, true);
+        List<String> seeds = new ConfirmationReport(result).reasons();
+        if (seeds.isEmpty() || result.decidingRun() == null) {
+            return of(result, true);
+        }
+        // The stated runs passed, so the figures are those of the seed that did not.
+        return Stream.concat(seeds.stream(), of(result.decidingRun(), true).stream())
+                .toList();
+    }
+
+    /** Returns those of these lines that the title and the table of limits make unnecessary. */
+    static List<String> onFirstScreen(RunResult result) {
+        List<String> lines = new ArrayList<>(new RunFigures(result).failedObjectives(true));
+        lines.addAll(new RunFigures(result.shownRun()).failedObjectives(true));
+        new ConfirmationReport(result).reasons().stream().limit(1).forEach(lines::add);
+        return lines;
     }
 
     /** Returns the same for a row of a comparison, which counts its runs elsewhere. */
@@ -72,6 +87,14 @@ public final class VerdictReasons {
             (ofRuns.isEmpty() ? result.warnings() : ofRuns).forEach(each -> reasons.add(Words.capitalized(each) + "."));
         }
         return reasons;
+    }
+
+    /** A first screen has the seed and the reason of its own run. */
+    private static String ofRuns(RunResult result, StudySummary runs) {
+        return "Runs: " + counts(result).orElseGet(runs::verdict) + "."
+                + (result.decidingRun() != null
+                        ? ""
+                        : " With --seed " + runs.seed() + " --set repeat=1, " + runs.reason() + ".");
     }
 
     /** Counts the replications by status: {@code 11 FAIL and 9 PASS}. Empty for one run, and if an older file lacks a count. */

@@ -1,7 +1,5 @@
 package dsqlsim.render.summary;
 
-import dsqlsim.render.document.ReportTable;
-import dsqlsim.render.document.TableOf;
 import dsqlsim.render.narrative.FaultWords;
 import dsqlsim.render.narrative.FigureOverRuns;
 import dsqlsim.render.narrative.MistakeStory;
@@ -23,30 +21,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The downtime and the failed and late requests of each workload, for the first block of a report. */
+/** The downtime and the failed and late requests of each workload. */
 public final class WorkloadFigures {
     private WorkloadFigures() {}
-
-    /** Returns a row for each of several workloads. Without a fault it is empty, because the table of requests has the same rows. */
-    public static ReportTable table(RunResult result) {
-        List<FaultResult> faults = tested(result);
-        List<WorkloadResult> rows = faults.isEmpty() || result.workloads().size() == 1 ? List.of() : result.workloads();
-        TableOf<WorkloadResult> table =
-                new TableOf<>(rows).name("Workload" + FigureOverRuns.firstRun(result), WorkloadResult::name);
-        if (faults.stream().anyMatch(each -> !each.workloadRto().isEmpty())) {
-            table.figure(faults.size() == 1 ? "Downtime" : "Downtime (worst fault)", each -> downtime(each, faults));
-        }
-        table.count("Requests", each -> each.transactions().offered())
-                .count("Failed", each -> each.transactions().gaveUp());
-        if (rows.stream().allMatch(each -> each.transactions().late() != null)) {
-            table.count("Late", each -> each.transactions().late());
-        }
-        if (slowest(rows).isPresent()) {
-            table.figure(
-                    "Slowest", each -> slowest(List.of(each)).map(Extent::text).orElse(Figures.NONE));
-        }
-        return table.table("Results by workload");
-    }
 
     static List<WorkloadEffect> effects(RunResult result) {
         List<FaultResult> faults = tested(result);
@@ -72,7 +49,7 @@ public final class WorkloadFigures {
     }
 
     /** Returns the summed outages of the worst fault and operation. An outage that faults share counts whole. */
-    private static String downtime(WorkloadResult workload, List<FaultResult> faults) {
+    static String downtime(WorkloadResult workload, List<FaultResult> faults) {
         Extent worst = Extent.of(0, true);
         String detail = "";
         boolean complete = true;

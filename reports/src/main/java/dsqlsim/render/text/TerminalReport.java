@@ -92,7 +92,7 @@ public final class TerminalReport {
         boolean wide = section.blocks().stream()
                 .anyMatch(each -> each instanceof ReportText line
                         && line.phrases().size() == 2
-                        && line.phrases().get(0).text().equals("Objective"));
+                        && line.phrases().get(0).text().length() == LABEL_WIDTH);
         for (ReportBlock block : section.blocks().stream().limit(section.most()).toList()) {
             if (SUMMARY_SECTIONS.contains(section.id())) {
                 aligned(block, " ".repeat(wide ? LABEL_WIDTH + 2 : LABEL_WIDTH));

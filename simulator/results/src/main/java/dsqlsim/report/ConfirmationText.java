@@ -25,11 +25,26 @@ public final class ConfirmationText {
         if (of.runs() == 1 || of.least() == null) {
             return "";
         }
-        String least = Figures.value(of.least(), of.unit());
-        String most = Figures.value(of.most(), of.unit());
-        return (least.equals(most) ? least + " in all " : least + " to " + most + " in ")
-                + of.runs()
-                + (of.estimated() ? " runs, estimated" : " runs");
+        return range(of.least(), of.most(), of.unit(), of.runs()) + (of.estimated() ? ", estimated" : "");
+    }
+
+    public static String range(double least, double most, String unit, int runs) {
+        String low = Figures.value(least, unit);
+        String high = Figures.value(most, unit);
+        return (low.equals(high) ? low + " in all " : low + " to " + high + " in ") + Figures.counted(runs, "run");
+    }
+
+    /** Returns the range, and the misses beside the share that may miss. {@code required} is the share of runs that must pass. */
+    public static String seeds(ConfirmedLimit of, double required) {
+        String range = of.runs() > 1 && of.least() == null ? Figures.counted(of.runs(), "run") : range(of);
+        PooledShare pool = of.pooled();
+        if (pool != null && (of.missed() > 0 || of.verdict() != Verdict.MET)) {
+            return range + "; pooled, " + counted(pool) + ", and " + Figures.share(pool.allowed()) + " may";
+        }
+        return of.missed() == 0
+                ? range
+                : range + "; " + of.missed() + (of.missed() == 1 ? " misses" : " miss") + ", and "
+                        + Figures.share(1 - required) + " may";
     }
 
     /** Returns a clause that names a limit, and says why it did not pass. */
@@ -72,13 +87,17 @@ public final class ConfirmationText {
                         + "; " + step;
     }
 
-    private static String pooled(ConfirmedLimit of, PooledShare pool) {
+    private static String counted(PooledShare pool) {
         String samples = switch (pool.kind()) {
             case FAILED_REQUESTS -> " requests failed";
             case ABORTS -> " attempts aborted";
             case LONG_TIMES -> " times exceeded the limit";
         };
-        return Figures.share(pool.share(), pool.samples()) + " of " + Figures.count(pool.samples()) + samples
+        return Figures.share(pool.share(), pool.samples()) + " of " + Figures.count(pool.samples()) + samples;
+    }
+
+    private static String pooled(ConfirmedLimit of, PooledShare pool) {
+        return counted(pool)
                 + " (95 % interval: " + AbortSample.text(List.of(pool.low(), pool.high())) + "), and "
                 + Figures.share(pool.allowed()) + " may"
                 + (of.verdict() == Verdict.MISSED

@@ -110,12 +110,17 @@ public record Degradation(
     }
 
     String text(String length) {
+        return effect(length) + reason();
+    }
+
+    /** Returns the same clause without its reason. {@code length} begins with a space. */
+    public String effect(String length) {
         String row = RecoveryPhase.CONTENTION.is(cause.kind) && cause.subject != null ? " on " + cause.subject : "";
         if (clients != null) {
             return Figures.count(clients.hung) + " of " + Figures.count(clients.total) + " clients in " + region
-                    + " (workload " + workload + ") hung" + row + length + reason();
+                    + " (workload " + workload + ") hung" + row + length;
         }
-        return Figures.coarseShare(shares.unserved) + " of " + requests() + " " + effect() + row + length + reason();
+        return Figures.coarseShare(shares.unserved) + " of " + requests() + " " + effect() + row + length;
     }
 
     private String requests() {

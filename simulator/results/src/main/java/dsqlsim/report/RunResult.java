@@ -46,6 +46,9 @@ import java.util.Optional;
  * @param doubts the reasons why a pass of replication 0 may be wrong; each is also among the warnings. Left out if there is none.
  * @param baseline the answer of {@code --baseline}, which {@code verdict} does not include; null (and left out) without that option
  * @param confirmation the test of the pass with further seeds; left out if none was needed, and up to 0.13.0
+ * @param cases the deciding case of each judged limit; left out inside a study, and up to 0.14.0
+ * @param decidingRun the run that the first screen shows: the worst stated run of several, or a further seed that did not pass; left out
+ *     if that is the only stated run, and up to 0.14.0
  */
 @JsonPropertyOrder({
     "dsqlsim-result",
@@ -69,13 +72,15 @@ import java.util.Optional;
     "safety",
     "expectations",
     "limits",
+    "cases",
     "timeline",
     "cost",
     "assumptions",
     "replications",
     "twin",
     "doubts",
-    "warnings"
+    "warnings",
+    "deciding-run"
 })
 public record RunResult(
         @JsonProperty(value = "dsqlsim-result", required = true)
@@ -107,7 +112,11 @@ public record RunResult(
         @JsonInclude(JsonInclude.Include.NON_NULL) BaselineOutcome baseline,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RunDoubt> doubts,
         @JsonInclude(JsonInclude.Include.NON_NULL) Confirmation confirmation,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LimitResult> limits) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LimitResult> limits,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LimitCase> cases,
+
+        @JsonProperty("deciding-run") @JsonInclude(JsonInclude.Include.NON_NULL)
+        RunResult decidingRun) {
     /** The version of the result file that this program writes. */
     public static final int FORMAT = 1;
 
@@ -128,6 +137,7 @@ public record RunResult(
         warnings = Frozen.list(warnings);
         doubts = Frozen.list(doubts);
         limits = Frozen.list(limits);
+        cases = Frozen.list(cases);
     }
 
     /** Returns an empty builder. */
@@ -149,17 +159,31 @@ public record RunResult(
                 .orElseGet(() -> limit.verdictIn(expectations, faults, workloads));
     }
 
+    /** Returns the run that the first screen shows. */
+    public RunResult shownRun() {
+        return decidingRun == null ? this : decidingRun;
+    }
+
     /** Returns the command that shows the verdict in one run: that of the worst seed after a failed confirmation. */
     public String again() {
+        return confirmation == null || confirmation.worst() == null
+                ? run.reproduce()
+                : withSeed(confirmation.worst().seed()) + confirmation.worst().durationOption();
+    }
+
+    /** Returns the command that repeats only the run of the first screen. */
+    public String shownRunCommand() {
+        String command = decidingRun == null || (confirmation != null && confirmation.worst() != null)
+                ? again()
+                : withSeed(decidingRun.run.seed());
+        return command + (replications.count() > 1 ? " --repeat 1" : "");
+    }
+
+    private String withSeed(long other) {
         String command = run.reproduce();
         String seed = "--seed " + run.seed();
         int at = command.lastIndexOf(seed);
-        if (confirmation == null || confirmation.worst() == null || at < 0) {
-            return command;
-        }
-        Confirmation.WorstSeed worst = confirmation.worst();
-        return command.substring(0, at) + "--seed " + worst.seed() + command.substring(at + seed.length())
-                + worst.durationOption();
+        return at < 0 ? command : command.substring(0, at) + "--seed " + other + command.substring(at + seed.length());
     }
 
     /** Returns a builder that holds every component of this record. */

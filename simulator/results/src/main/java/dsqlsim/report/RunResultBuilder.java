@@ -46,6 +46,8 @@ public final class RunResultBuilder {
     private List<RunDoubt> doubts = List.of();
     private Confirmation confirmation;
     private List<LimitResult> limits = List.of();
+    private List<LimitCase> cases = List.of();
+    private RunResult decidingRun;
 
     RunResultBuilder() {}
 
@@ -78,6 +80,8 @@ public final class RunResultBuilder {
         doubts = original.doubts();
         confirmation = original.confirmation();
         limits = original.limits();
+        cases = original.cases();
+        decidingRun = original.decidingRun();
     }
 
     public RunResultBuilder confirmation(Confirmation value) {
@@ -245,6 +249,16 @@ public final class RunResultBuilder {
         return this;
     }
 
+    public RunResultBuilder cases(List<LimitCase> value) {
+        cases = value;
+        return this;
+    }
+
+    public RunResultBuilder decidingRun(RunResult value) {
+        decidingRun = value;
+        return this;
+    }
+
     public RunResult build() {
         return new RunResult(
                 format,
@@ -274,6 +288,8 @@ public final class RunResultBuilder {
                 baseline,
                 doubts,
                 confirmation,
-                limits.stream().map(each -> each.asIn(expectations, faults)).toList());
+                limits.stream().map(each -> each.asIn(expectations, faults)).toList(),
+                cases,
+                decidingRun);
     }
 }

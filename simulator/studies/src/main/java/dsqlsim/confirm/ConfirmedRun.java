@@ -10,14 +10,18 @@ import dsqlsim.report.ConfirmedVerdicts;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
+import dsqlsim.report.RunResultBuilder;
 import dsqlsim.report.StatedLimit;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
 import dsqlsim.run.conclude.RunLimits;
+import dsqlsim.run.play.Experiment;
 import dsqlsim.run.play.SeedSeries;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.sensitivity.CauseReplay;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -51,6 +55,26 @@ public record ConfirmedRun(
      */
     public RunResult confirm(RunResult stated, List<RunLimits> limits, Predicate<StatedLimit> asked)
             throws InterruptedException {
+        Map<Long, RunLimits> runs = new LinkedHashMap<>();
+        limits.forEach(each -> runs.put(Experiment.seedOf(stated.run().seed(), runs.size()), each));
+        RunResult judged = judged(stated, limits, asked, runs);
+        CaseSeeds seeds = new CaseSeeds(judged, runs);
+        RunResultBuilder result = judged.toBuilder().cases(seeds.cases());
+        if (judged.decidingRun() == null && judged.replications().summary() != null) {
+            boolean checked = !stated.safety().isEmpty();
+            result.decidingRun(FurtherRun.simulate(
+                            scenario,
+                            seeds.shownSeed(),
+                            FurtherRun.options(stated.run().seed(), checked))
+                    .result());
+        }
+        return result.build();
+    }
+
+    /** Adds the further runs to {@code runs}. */
+    private RunResult judged(
+            RunResult stated, List<RunLimits> limits, Predicate<StatedLimit> asked, Map<Long, RunLimits> runs)
+            throws InterruptedException {
         if (limits.isEmpty()) {
             return stated;
         }
@@ -65,9 +89,11 @@ public record ConfirmedRun(
             return stated;
         }
         Confirmation found = test.run(SeedTest.budget(scenario), tasks, progress);
+        runs.putAll(test.decidingRuns());
+        RunResult worst = null;
         if (found.worst() != null) {
             WorstSeed run = found.worst();
-            RunResult worst = worstRun(stated.run().seed(), run);
+            worst = worstRun(stated.run().seed(), run);
             Summary summary = Summarizer.summaryOf(worst);
             // A run that verifies nothing must also give its reason, and the step that decides.
             String outcome = summary.status() == PassStatus.UNKNOWN ? summary.headline() : Gist.outcome(worst);
@@ -75,7 +101,7 @@ public record ConfirmedRun(
             found = found.withWorst(new WorstSeed(run.seed(), run.duration(), outcome, cause));
         }
         return new ConfirmedVerdicts(found)
-                .in(stated).toBuilder().confirmation(found).build();
+                .in(stated).toBuilder().confirmation(found).decidingRun(worst).build();
     }
 
     /** Returns true if no stated run failed a limit that is asked for. A result that fails for another reason can still pass those. */

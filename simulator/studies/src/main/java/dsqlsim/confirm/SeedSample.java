@@ -14,7 +14,9 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The stated runs of a scenario, and its further runs in one form. The number of threads has no effect. */
 final class SeedSample {
@@ -46,6 +48,12 @@ final class SeedSample {
 
     FurtherForm form() {
         return form;
+    }
+
+    Map<Long, RunLimits> runsBySeed() {
+        Map<Long, RunLimits> all = new LinkedHashMap<>();
+        runs.forEach(each -> all.put(Experiment.seedOf(firstSeed, all.size()), each.limits()));
+        return all;
     }
 
     long spentEvents() {

@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -35,6 +36,7 @@ public final class SeedTest {
     private final Predicate<StatedLimit> asked;
     private final List<SeedSample> samples = new ArrayList<>();
     private long eventsOfRepeats;
+    private Map<Long, RunLimits> decidingRuns = Map.of();
 
     /**
      * Prepares the test.
@@ -110,9 +112,15 @@ public final class SeedTest {
             sample.extend(Integer.MAX_VALUE, budget - spentEvents(), tasks, progress);
             Optional<Confirmation> found = sample.isDiscarded() ? Optional.empty() : explained(sample, real);
             if (found.isPresent()) {
+                decidingRuns = sample.runsBySeed();
                 return found.get();
             }
         }
+    }
+
+    /** Returns the evidence of the runs behind the verdicts, by their seed. */
+    Map<Long, RunLimits> decidingRuns() {
+        return decidingRuns;
     }
 
     /** Only a run shows how much a copy saves. If that run misses, its form stays, so that its seed gets no second chance. */

@@ -49,6 +49,17 @@ public final class CauseReplay {
         if (result.confirmation() != null && result.confirmation().worst() != null) {
             return result; // The report has the cause of the worst seed.
         }
+        if (result.decidingRun() != null) {
+            RunResult all = test(result.toBuilder().decidingRun(null).build(), scenario, adaptation, tasks);
+            // The deciding run usually has the longest outage of all runs, whose replays then serve both.
+            RunResult deciding = WorstOutage.explained(all)
+                    .filter(each -> OutageCause.waitOf(each.time()) != null)
+                    .map(each -> withCause(result.decidingRun(), each.time(), OutageCause.waitOf(each.time())))
+                    .orElse(result.decidingRun());
+            return all.toBuilder()
+                    .decidingRun(test(deciding, scenario, adaptation, tasks))
+                    .build();
+        }
         RunEstimate estimate = result.run().estimate();
         Options options = Options.STANDARD.withoutChecks();
         if (estimate == null || estimate.isWhole()) {

@@ -1,0 +1,90 @@
+package dsqlsim.render.summary;
+
+import dsqlsim.render.narrative.RunAsWritten;
+import dsqlsim.render.narrative.WorstOutage;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.Requirement;
+import dsqlsim.report.RunResult;
+import dsqlsim.vocabulary.MetricKind;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The seed, the limit and the fault from which each part of a first screen takes its figures.
+ *
+ * @param result the result with the verdicts of all runs
+ * @param deciding the limit that decided the verdict; null if nothing is judged
+ * @param fault null without a fault
+ */
+record DecidingCase(
+        RunResult result,
+        List<LimitRow> limits,
+        @Nullable LimitRow deciding,
+        @Nullable FaultResult fault,
+        CaseWorkloads workloads) {
+    /** A title states at most this many limits that did not pass. */
+    private static final int UNMET_MAX = 3;
+
+    /** A title also states a passing limit that did not decide, if its figure uses this share of it. */
+    private static final double NOTABLE_USE = 0.25;
+
+    static DecidingCase of(RunResult result, List<Requirement> requirements) {
+        LimitRows rows = new LimitRows(result, requirements);
+        LimitRow deciding = rows.deciding().orElse(null);
+        FaultResult fault = rows.fault().orElse(null);
+        return new DecidingCase(
+                result, rows.all(), deciding, fault, new CaseWorkloads(result.shownRun(), fault, deciding));
+    }
+
+    RunResult run() {
+        return result.shownRun();
+    }
+
+    /** Returns the limits that a title states, the deciding one first: those that did not pass, or else the harm with the least room. */
+    List<LimitRow> stated() {
+        List<LimitRow> ranked = limits.stream()
+                .filter(each -> each.limit() != null && each.ownStatus())
+                .sorted(LimitRow.RANK.reversed())
+                .toList();
+        if (deciding != null && deciding.isUnmet()) {
+            return ranked.stream()
+                    .filter(each -> each.figure().status() == deciding.figure().status())
+                    .limit(UNMET_MAX)
+                    .toList();
+        }
+        return ranked.stream()
+                .filter(each -> each.used() > 0 && !each.is(MetricKind.DOWNTIME))
+                .filter(each -> each == deciding || each.used() >= NOTABLE_USE)
+                .filter(each ->
+                        fault == null || (each.isAboutFaults() && (each.fault() == null || each.fault() == fault)))
+                .limit(1)
+                .toList();
+    }
+
+    /** Returns the limit on a fault's downtime that has the least room, among those that judge all of it. */
+    Optional<LimitRow> downtimeLimit(FaultResult of) {
+        return limits.stream()
+                .filter(each -> each.is(MetricKind.DOWNTIME) && each.limitsHarm() && each.ownStatus())
+                .filter(each -> each.fault() != null && each.fault().id().equals(of.id()))
+                .filter(each -> each.metric().arguments().isEmpty()
+                        || (each.value() != null
+                                && each.value() == of.downtime().seconds()))
+                .max(LimitRow.RANK.thenComparingDouble(each -> -each.limit().bound()));
+    }
+
+    /** Returns the outage that the cause explains: that of the case's fault, or else the longest of the run. */
+    Optional<WorstOutage> outage() {
+        Optional<WorstOutage> longest = WorstOutage.explained(run());
+        if (fault == null
+                || longest.filter(each ->
+                                each.causes().stream().anyMatch(one -> one.id().equals(fault.id())))
+                        .isPresent()) {
+            return longest;
+        }
+        RunResult written = RunAsWritten.of(run());
+        return WorstOutage.of(written, List.of(RunAsWritten.sameFault(written, fault)))
+                .filter(each -> each.seconds() > 0)
+                .or(() -> longest);
+    }
+}

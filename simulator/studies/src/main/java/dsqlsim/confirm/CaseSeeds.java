@@ -1,0 +1,101 @@
+package dsqlsim.confirm;
+
+import dsqlsim.render.summary.LimitRow;
+import dsqlsim.render.summary.LimitRows;
+import dsqlsim.report.FaultResult;
+import dsqlsim.report.LimitCase;
+import dsqlsim.report.LimitResult;
+import dsqlsim.report.Outages;
+import dsqlsim.report.Replications.WorstRun;
+import dsqlsim.report.RunResult;
+import dsqlsim.report.StatedLimit;
+import dsqlsim.report.StudySummary;
+import dsqlsim.report.Verdict;
+import dsqlsim.run.conclude.RunLimits;
+import dsqlsim.run.conclude.RunLimits.LimitReading;
+import dsqlsim.vocabulary.MetricPeriod;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the seed that decides each limit of a result.
+ *
+ * @param runs the evidence of the runs that count, by their seed and in their order
+ */
+record CaseSeeds(RunResult result, Map<Long, RunLimits> runs) {
+    private static final Comparator<LimitReading> BY_HARM = Comparator.comparingInt(
+                    (LimitReading each) -> severity(each.verdict()))
+            .thenComparingDouble(
+                    each -> each.figure() == null ? 0 : each.figure().harm());
+
+    private static int severity(Verdict verdict) {
+        return verdict == Verdict.MISSED ? 2 : verdict == Verdict.UNKNOWN ? 1 : 0;
+    }
+
+    /** Returns the case of each judged limit. */
+    List<LimitCase> cases() {
+        LimitRows rows = new LimitRows(result, List.of());
+        return result.limits().stream()
+                .filter(each -> each.verdict() != null)
+                .map(each -> of(each, rows))
+                .toList();
+    }
+
+    private LimitCase of(LimitResult limit, LimitRows rows) {
+        Optional<LimitRow> row = rows.all().stream()
+                .filter(each -> limit.limit().equals(each.id()))
+                .findFirst();
+        Optional<Long> seed = worstSeed(limit.limit(), limit.verdict());
+        String fault = Optional.ofNullable(MetricPeriod.parse(limit.period()).fault())
+                .or(() -> row.map(LimitRow::fault).map(FaultResult::id))
+                .orElse(null);
+        return new LimitCase(
+                limit.limit(),
+                seed.orElse(result.run().seed()),
+                fault,
+                result.faults().stream()
+                        .filter(each -> each.id().equals(fault))
+                        .findFirst()
+                        .map(FaultResult::description)
+                        .orElse(null),
+                seed.isEmpty()
+                        ? row.map(LimitRow::value).orElse(null)
+                        : runs.get(seed.get())
+                                .of(limit.limit())
+                                .map(LimitReading::figure)
+                                .map(each -> each.open() ? null : each.value())
+                                .orElse(null));
+    }
+
+    /** A limit that passes has its case among the stated runs. Of equal runs, the first decides. */
+    private Optional<Long> worstSeed(StatedLimit limit, Verdict verdict) {
+        return runs.entrySet().stream()
+                .limit(verdict == Verdict.MET ? result.replications().count() : Long.MAX_VALUE)
+                .filter(each -> each.getValue().of(limit).isPresent())
+                .max(Comparator.comparing(each -> each.getValue().of(limit).orElseThrow(), BY_HARM))
+                .map(Map.Entry::getKey);
+    }
+
+    /** Returns the seed of the stated run that shows the verdict best. */
+    long shownSeed() {
+        StudySummary all = result.replications().summary();
+        Optional<LimitRow> deciding = new LimitRows(result, List.of()).deciding();
+        Optional<Long> seed = deciding.filter(each -> each.id() != null)
+                .flatMap(row -> worstSeed(row.id(), Verdict.MET)
+                        .filter(each -> severity(runs.get(each)
+                                        .of(row.id())
+                                        .orElseThrow()
+                                        .verdict())
+                                == all.severity()));
+        if (all.severity() > 0) {
+            return seed.orElse(all.seed());
+        }
+        return seed.filter(_ -> deciding.orElseThrow().used() > 0)
+                .or(() -> result.replications().worst().stream()
+                        .max(Comparator.comparing(WorstRun::rto, Outages.BY_LENGTH))
+                        .map(WorstRun::seed))
+                .orElse(result.run().seed());
+    }
+}
