@@ -32,8 +32,8 @@ class RunAsWrittenTest {
                 objectives: {rto: 30s}
                 """).result;
         Summary summary = Summarizer.summaryOf(ResultJson.read(ResultJson.write(result)));
-        String downtime = summary.downtime().text();
-        assertThat(summary.downtime().seconds())
+        String downtime = Summarizer.studyOf(result).downtime().text();
+        assertThat(Summarizer.studyOf(result).downtime().seconds())
                 .isBetween(11.0, 14.0)
                 .isEqualTo(result.metrics().get("rto"));
         assertThat(summary.headline()).contains(downtime, "peer and witness");

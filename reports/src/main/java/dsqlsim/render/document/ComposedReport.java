@@ -1,6 +1,8 @@
 package dsqlsim.render.document;
 
+import dsqlsim.render.document.ReportTable.CellKind;
 import dsqlsim.render.drawing.Plot.LegendEntry;
+import dsqlsim.render.drawing.Svg;
 import dsqlsim.text.Figures;
 import dsqlsim.words.Tone;
 import dsqlsim.words.Words;
@@ -276,10 +278,18 @@ public record ComposedReport(ReportHead head, List<Section> sections) {
             return Importance.FIRST;
         }
 
+        /** On a page, the main figures link to their definitions. */
+        private static ReportText label(Headline of) {
+            return List.of("rto", "rpo", "abort-rate").contains(of.definition())
+                    ? ReportText.drawn(
+                            of.label(), "<a href=\"#def-" + of.definition() + "\">" + Svg.escaped(of.label()) + "</a>")
+                    : new ReportText(of.label());
+        }
+
         /** The figures as a table, with a column for objectives if there are any. */
         public ReportTable table() {
             TableOf<Headline> table = new TableOf<>(figures)
-                    .name("Metric", Headline::label)
+                    .column(CellKind.NAME, "Metric", KeyFigures::label)
                     .figure(
                             statistic.isEmpty() ? "Result" : Words.capitalized(statistic),
                             Headline::value,

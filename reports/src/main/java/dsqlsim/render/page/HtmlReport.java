@@ -149,10 +149,12 @@ public final class HtmlReport {
         add(all, "limits", !isMeasured());
         add(all, "definitions", true);
         PageChapters page = new PageChapters(all);
-        page.add("Summary", "", "answer", "setup", "other-seed");
+        // The findings belong to the run of the first screen, so they precede the label of another seed.
+        boolean otherSeed = !summary.screen().otherSeed().isEmpty();
+        page.add("Summary", "", "answer", "setup", otherSeed ? "findings" : "", "other-seed");
         page.add(failover.map(FailoverPicture::title).orElse("Failover"), "", "failover");
         page.add("Timeline", "", TerminalReport.TIMELINE_SECTION, "time");
-        page.add("Details", "", "findings", "inputs", "states");
+        page.add("Details", "", "findings", "inputs", "cost", "states");
         page.add("Recovery", "", "faults");
         page.add("Commit path", "", "commit", "lens");
         page.add("Transactions", "Detailed figures", "workloads", "errors", "contention");

@@ -3,6 +3,7 @@ package dsqlsim.render.page;
 import static dsqlsim.render.document.ComposedReport.Importance.DETAIL;
 import static dsqlsim.render.document.ComposedReport.Importance.FULL;
 
+import dsqlsim.diagnosis.BilledInstances;
 import dsqlsim.render.document.CommandLabel;
 import dsqlsim.render.document.ComposedReport;
 import dsqlsim.render.document.ComposedReport.CommandToRepeat;
@@ -25,6 +26,7 @@ import dsqlsim.render.narrative.FaultWords;
 import dsqlsim.render.narrative.FigureOverRuns;
 import dsqlsim.render.narrative.OutageParts;
 import dsqlsim.render.narrative.PhaseFigures;
+import dsqlsim.render.narrative.RowSize;
 import dsqlsim.render.narrative.StateLane.Windows;
 import dsqlsim.render.narrative.Story;
 import dsqlsim.render.narrative.SuspectedPart;
@@ -42,6 +44,7 @@ import dsqlsim.render.summary.SummaryScreen;
 import dsqlsim.render.summary.VerdictReasons;
 import dsqlsim.render.summary.WorkloadReport;
 import dsqlsim.render.text.TerminalReport;
+import dsqlsim.report.CostEstimate;
 import dsqlsim.report.Replications;
 import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.Requirement;
@@ -106,6 +109,7 @@ public final class RunReport {
                         report.faults(),
                         ContentionReport.of(result),
                         ScalingReport.of(result),
+                        report.cost(),
                         report.events().collapsed(),
                         report.availability(),
                         new WorkloadReport(result).section(),
@@ -148,7 +152,7 @@ public final class RunReport {
     /** A page has the cause and the warnings here, below its tables. Text has them in sections of their own. */
     private Section answer(List<Requirement> requirements) {
         List<ReportBlock> blocks = new ArrayList<>();
-        blocks.add(summary.screen().limitTable().asRecords());
+        blocks.add(summary.screen().limitTable());
         requirements.forEach(each -> blocks.add(evidence(each.unmet())));
         blocks.addAll(summary.screen().workloadBlocks());
         cause().forEach(each -> blocks.add(each.only(FULL)));
@@ -193,6 +197,23 @@ public final class RunReport {
         return summary.warnings().stream()
                 .map(each -> new ReportText(Tone.UNSURE, TerminalReport.WARNING).then(Tone.PLAIN, each))
                 .toList();
+    }
+
+    /** Returns the basis of the price that the line on the system states. */
+    private Section cost() {
+        CostEstimate cost = result.cost();
+        if (cost == null) {
+            return new Section("cost", "", List.of());
+        }
+        String basis = "The monthly cost is that of this load: " + cost.priceBasis()
+                + RowSize.of(result).map(size -> ", " + size + " per row").orElse("")
+                + BilledInstances.ofRange(cost).map(each -> "; " + each).orElse("") + ".";
+        return new Section(
+                "cost",
+                "",
+                List.of(new ReportText(Tone.STRONG, "Cost")
+                        .then(Tone.PLAIN, basis)
+                        .only(DETAIL)));
     }
 
     private Section errors() {

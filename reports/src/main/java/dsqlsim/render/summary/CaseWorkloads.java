@@ -1,8 +1,12 @@
 package dsqlsim.render.summary;
 
+import dsqlsim.render.document.ComposedReport.Importance;
+import dsqlsim.render.document.ComposedReport.ReportText;
 import dsqlsim.render.document.Headline;
 import dsqlsim.render.document.ReportTable;
+import dsqlsim.render.document.ReportTable.CellKind;
 import dsqlsim.render.document.TableOf;
+import dsqlsim.render.drawing.Svg;
 import dsqlsim.render.narrative.Chronology;
 import dsqlsim.render.narrative.FaultClause;
 import dsqlsim.render.narrative.FaultWords;
@@ -230,7 +234,7 @@ final class CaseWorkloads {
         return latency.getOrDefault(key, LatencyStats.NONE);
     }
 
-    /** Returns one table, or two if one is too wide for a terminal. */
+    /** Returns the table. If it is too wide for a terminal, its two halves follow for that format. */
     List<ReportTable> tables() {
         if (changes.isEmpty()) {
             return List.of();
@@ -239,8 +243,9 @@ final class CaseWorkloads {
         return IntervalTable.fits(all)
                 ? List.of(all)
                 : List.of(
-                        counts(names()).table("Requests of the workloads"),
-                        states(names()).table("Aborts and latency of the workloads"));
+                        all.only(Importance.DETAIL),
+                        counts(names()).table("Requests").only(Importance.BRIEF),
+                        states(names()).table("States").only(Importance.BRIEF));
     }
 
     private TableOf<WorkloadChange> names() {
@@ -275,23 +280,29 @@ final class CaseWorkloads {
                 || fault.kind().equals("load")
                 || changes.stream().anyMatch(each -> each.after != null && each.after.degraded)
                 || (limited != null && limited.name() == MetricName.THROUGHPUT)) {
-            table.figure("Served", each -> arrow(each, state -> Figures.rate(state.served)));
+            addChange(table, "Served", state -> Figures.rate(state.served));
         }
-        table.figure("Abort rate", each -> arrow(each, CaseWorkloads::abortRate));
+        addChange(table, "Abort rate", CaseWorkloads::abortRate);
         String operation = operation();
-        table.figure(
-                Words.capitalized(operation + "mean"),
-                each -> arrow(each, state -> Figures.duration(state.whole.mean())));
+        addChange(table, Words.capitalized(operation + "mean"), state -> Figures.duration(state.whole.mean()));
         if (limited != null && limited.name() == MetricName.LATENCY_COMMIT) {
-            table.figure("Commit p99", each -> arrow(each, state -> Figures.duration(state.commit.p99())));
+            addChange(table, "Commit p99", state -> Figures.duration(state.commit.p99()));
         } else {
-            table.figure(
+            addChange(
+                    table,
                     operation.isEmpty() ? "p99" : Words.capitalized(operation + "p99"),
-                    each -> arrow(each, state -> Figures.duration(state.whole.p99())));
+                    state -> Figures.duration(state.whole.p99()));
         }
         return laterNames().size() > 1
                 ? table.name("Later state", each -> each.after == null ? "no service" : each.after.name)
                 : table;
+    }
+
+    private void addChange(TableOf<WorkloadChange> table, String title, Function<WorkloadState, String> figure) {
+        table.column(CellKind.FIGURE, title, each -> {
+            String text = arrow(each, figure);
+            return ReportText.drawn(text, Svg.escaped(text.replace("->", "\u2192")));
+        });
     }
 
     Optional<Headline> highestAbortRate() {

@@ -1,10 +1,13 @@
 package dsqlsim.render.summary;
 
+import dsqlsim.render.document.ComposedReport.Importance;
 import dsqlsim.render.document.ComposedReport.KeyFigures;
+import dsqlsim.render.document.ComposedReport.Phrase;
 import dsqlsim.render.document.ComposedReport.ReportBlock;
 import dsqlsim.render.document.ComposedReport.ReportText;
 import dsqlsim.render.document.Headline;
 import dsqlsim.render.document.ReportTable;
+import dsqlsim.render.drawing.Svg;
 import dsqlsim.render.narrative.FigureOverRuns;
 import dsqlsim.render.narrative.WorstOutage;
 import dsqlsim.report.FaultResult;
@@ -83,8 +86,7 @@ public record FirstScreen(
         int runs = result.confirmation() == null || result.confirmation().worst() == null
                 ? result.replications().count()
                 : result.confirmation().runs();
-        return "All figures above are from one of " + Figures.counted(runs, "run") + ", with seed "
-                + result.decidingRun().run().seed() + ". ";
+        return "All figures above are from one of " + Figures.counted(runs, "run") + ". ";
     }
 
     /** Returns the title for the miss that decided, and the row of another miss; empty for a limit without such a row. */
@@ -124,13 +126,18 @@ public record FirstScreen(
     public List<ReportBlock> workloadBlocks() {
         List<ReportBlock> blocks = new ArrayList<>();
         for (ReportTable each : workloads) {
-            if (!blocks.isEmpty()) {
+            if (blocks.size() > 1) {
                 blocks.add(IntervalTable.GAP);
             }
-            blocks.add(each);
+            blocks.add(each.asRecords());
         }
         if (!legend.isEmpty()) {
-            blocks.add(new ReportText(Tone.SOFT, legend));
+            blocks.add(new ReportText(
+                    Importance.FIRST,
+                    List.of(new Phrase(
+                            legend,
+                            Tone.SOFT,
+                            "<span class=\"soft\">" + Svg.escaped(legend.replace("->", "\u2192")) + "</span>"))));
         }
         return blocks;
     }

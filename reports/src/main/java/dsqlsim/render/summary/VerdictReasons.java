@@ -74,9 +74,7 @@ public final class VerdictReasons {
         if (runs != null
                 && runs.reason() != null
                 && (counted || runs.seed() != result.run().seed())) {
-            String counts = counts(result).orElseGet(runs::verdict);
-            reasons.add(
-                    0, "Runs: " + counts + ". With --seed " + runs.seed() + " --set repeat=1, " + runs.reason() + ".");
+            reasons.addFirst(ofRuns(result, runs));
         }
 
         if (reasons.isEmpty() && result.verdict() != RunVerdict.MET) {

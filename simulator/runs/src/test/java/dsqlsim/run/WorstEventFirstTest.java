@@ -15,6 +15,7 @@ import dsqlsim.run.play.Options;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.parse.ScenarioReader;
+import dsqlsim.words.Words;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,7 +76,7 @@ class WorstEventFirstTest {
     @Tag("long")
     @ValueSource(ints = {1, 2, 3})
     void aTotalOutagePrecedesItsTail(int seed) throws InvalidScenario {
-        assertThat(Gist.sentences(run(STANDBY, seed)).get(0))
+        assertThat(Words.split(Gist.of(run(STANDBY, seed))).get(0))
                 .matches("(Back after|Some clients had no service for|\\w+ in [^%]+ were unavailable for) [\\d.]+ s.*");
     }
 
@@ -154,7 +155,7 @@ class WorstEventFirstTest {
                 .run(1);
 
         assertThat(result.workloads().get(0).transactions().duplicates()).isZero();
-        assertThat(Gist.sentences(result).get(0)).matches(".* duplicate transactions? \\(worst of 2 runs\\)\\.");
+        assertThat(Words.split(Gist.of(result)).get(0)).matches(".* duplicate transactions? \\(worst of 2 runs\\)\\.");
     }
 
     @Test
@@ -185,7 +186,7 @@ class WorstEventFirstTest {
                   - {at: 12s, failover: {to: us-west-2}}
                 """);
 
-        assertThat(Gist.sentences(result).get(0)).matches("\\d+ acknowledged commits? (was|were) lost\\.");
+        assertThat(Words.split(Gist.of(result)).get(0)).matches("\\d+ acknowledged commits? (was|were) lost\\.");
     }
 
     @Test
