@@ -10,7 +10,8 @@
 </properties>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.expectations" name="rpo == 0s" time="0"><failure message="measured 412 ms">measured 412 ms
 line 38
-The safety checks found 3 'durability' violations. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads.
+When a partition left &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`, the safety checks found 3 'durability' violations. The data loss was 412 ms (limit 0 s). 3 acknowledged commits were lost. Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later (limit 30 s). The same holds for reads. Another 4 writes were silently overwritten in normal operation.
+Cause: The check 'durability' failed.
 Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 At 63.404 s: us-east-2 is evicted
 At 63.668 s: 2 shards elect leaders
@@ -30,7 +31,8 @@ Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.expectations" name="abort-rate &lt; 2% during &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`" time="0"><failure message="unknown: no samples">unknown: no samples
 line 41
-The safety checks found 3 'durability' violations. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads.
+When a partition left &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`, the safety checks found 3 'durability' violations. The data loss was 412 ms (limit 0 s). 3 acknowledged commits were lost. Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later (limit 30 s). The same holds for reads. Another 4 writes were silently overwritten in normal operation.
+Cause: The check 'durability' failed.
 Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 At 63.404 s: us-east-2 is evicted
 At 63.668 s: 2 shards elect leaders
@@ -50,8 +52,9 @@ Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.expectations" name="safety(durability) == violated" time="0"><system-out>measured violated</system-out>
 </testcase>
-<testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.objectives" name="RTO of cut &lt;b&gt;off&lt;/b&gt; at most 30 s (region)" time="0"><failure message="3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes had not recovered when the run ended, reads had not recovered when the run ended.">3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes had not recovered when the run ended, reads had not recovered when the run ended.
-The safety checks found 3 'durability' violations. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads.
+<testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.objectives" name="RTO of cut &lt;b&gt;off&lt;/b&gt; at most 30 s (region)" time="0"><failure message="RTO (downtime): not recovered (limit 30 s)">RTO (downtime): not recovered (limit 30 s)
+When a partition left &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`, the safety checks found 3 'durability' violations. The data loss was 412 ms (limit 0 s). 3 acknowledged commits were lost. Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later (limit 30 s). The same holds for reads. Another 4 writes were silently overwritten in normal operation.
+Cause: The check 'durability' failed.
 Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 At 63.404 s: us-east-2 is evicted
 At 63.668 s: 2 shards elect leaders
@@ -69,8 +72,9 @@ ohio-orders          16.4 ms     44.1 ms           26.2 ms          70.5 ms
 warning: &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`
 Reproduce: dsqlsim run region-isolation --seed 1</failure>
 </testcase>
-<testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.objectives" name="RPO of cut &lt;b&gt;off&lt;/b&gt; at most 0 s (region)" time="0"><failure message="3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes had not recovered when the run ended, reads had not recovered when the run ended.">3 acknowledged commits were lost. Clients in us-east-1: writes were unavailable for 41.3 s. Clients in us-east-2: writes had not recovered when the run ended, reads had not recovered when the run ended.
-The safety checks found 3 'durability' violations. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads.
+<testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.objectives" name="RPO of cut &lt;b&gt;off&lt;/b&gt; at most 0 s (region)" time="0"><failure message="RPO (data loss): 412 ms (limit 0 s); 3 commits lost">RPO (data loss): 412 ms (limit 0 s); 3 commits lost
+When a partition left &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`, the safety checks found 3 'durability' violations. The data loss was 412 ms (limit 0 s). 3 acknowledged commits were lost. Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later (limit 30 s). The same holds for reads. Another 4 writes were silently overwritten in normal operation.
+Cause: The check 'durability' failed.
 Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 At 63.404 s: us-east-2 is evicted
 At 63.668 s: 2 shards elect leaders
@@ -91,7 +95,8 @@ Reproduce: dsqlsim run region-isolation --seed 1</failure>
 <testcase classname="dsqlsim.&lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt;?&lt;img src=x onerror=alert(1)&gt; &amp; &quot;quotes&quot; 'n `ticks`.safety" name="durability" time="0"><failure message="167,980 examined, found {lost-commit=3}">167,980 examined, found {lost-commit=3}
 transaction ohio-orders/17/204 was acknowledged at 60.2 s and is in no surviving journal
 &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`
-The safety checks found 3 'durability' violations. 3 acknowledged commits were lost. Another 4 writes were silently overwritten in normal operation. Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later. The same holds for reads.
+When a partition left &lt;/script&gt;&lt;script&gt;document.title='owned'&lt;/script&gt; &lt;img src=x onerror=alert(1)&gt; &amp; "quotes" 'n `ticks`, the safety checks found 3 'durability' violations. The data loss was 412 ms (limit 0 s). 3 acknowledged commits were lost. Writes in us-east-2 were unavailable from 60 s until the run ended 240 s later (limit 30 s). The same holds for reads. Another 4 writes were silently overwritten in normal operation.
+Cause: The check 'durability' failed.
 Safety: Anomalies without a client error: 9 conflicts, 4 lost updates.
 At 63.404 s: us-east-2 is evicted
 At 63.668 s: 2 shards elect leaders

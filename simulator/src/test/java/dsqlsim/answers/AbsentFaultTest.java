@@ -31,7 +31,9 @@ class AbsentFaultTest {
     void allFormsAgree(String mtbf, String rto, PassStatus status, @TempDir Path folder) throws Exception {
         String objective = SYSTEM.formatted(mtbf) + "objectives: {rto: " + rto + "}\n";
         CommandAnswer run = CommandAnswer.of(objective, "run", "--repeat", "8");
-        assertThat(run.text()).contains("No fault was injected");
+        // The first screen has a run with the fault, if any run has one.
+        assertThat(run.text())
+                .contains(status == PassStatus.UNKNOWN ? "No fault was injected" : "When random faults struck");
         assertThat(run.badge()).as(run.text()).isEqualTo(status);
         assertThat(run.junit()).contains("RTO of random");
         CommandAnswer stored = CommandAnswer.of(objective, "run", "--repeat", "8", "--out", folder.toString());

@@ -28,11 +28,12 @@ class ComparedRtoTest {
         String compared = CommandAnswer.of(SURGE, "compare", "--architectures", "dsql-single-region")
                 .text();
 
-        assertThat(run).contains("Service continued");
+        assertThat(run).contains("service continued");
         assertThat(compared)
                 .containsPattern("dsql-single-region +" + first("RTO \\(downtime\\) +([\\d.]+ s)", run) + " +none");
         assertThat(compared.replaceAll("\\s+", " "))
-                .contains("Failed requests: " + first("Failed requests +([\\d,]+)", run) + " on dsql-single-region");
+                .contains("Failed requests: " + first(" ([\\d,]+) of [\\d,]+(?:\\n| +\\d)", run)
+                        + " on dsql-single-region");
     }
 
     private static String first(String pattern, String text) {

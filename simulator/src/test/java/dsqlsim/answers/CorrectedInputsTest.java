@@ -86,7 +86,7 @@ class CorrectedInputsTest {
     void singleAzSurvivesTheLossOfBothOtherZones() throws IOException {
         assertThat(answer("single-az-loses-other-zones", "run"))
                 .startsWith("PASS")
-                .contains("There was no outage.");
+                .contains("No fault caused an outage.");
     }
 
     /** The former zone returns, and fails again. Then the new volume fails. */

@@ -134,7 +134,8 @@ class FoundSystemsTest {
                 objectives: {infrastructure: {rto: 2m}, application: {rto: 1s}}
                 """);
 
-        assertThat(Gist.of(run.result)).matches("Fault brief: .* for 2\\.\\d+ s\\. .*Fault long: .*");
+        assertThat(Gist.of(run.result))
+                .matches("When the writer froze .* for 2\\.\\d+ s \\(limit 1 s\\)\\. .*When the writer crashed, .*");
     }
 
     @Test

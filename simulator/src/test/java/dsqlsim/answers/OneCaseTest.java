@@ -52,7 +52,7 @@ class OneCaseTest implements AnswerProperty {
             dsqlsim: 1
             duration: 60s
             topology: {architecture: aurora-multi-az, regions: [us-east-1]}
-            workload: [{name: orders, arrivals: 5/s, transactions: {writes: 1}, timeout: 1s, retry: {attempts: 1}}]
+            workload: [{name: orders, arrivals: 20/s, transactions: {writes: 1}, timeout: 1s, retry: {attempts: 1}}]
             faults: [{at: 10s, crash: {role: writer}}]
             """;
 
@@ -77,11 +77,11 @@ class OneCaseTest implements AnswerProperty {
         String text = CRASH + "objectives: {infrastructure: {rto: %dms}}\n";
         double first =
                 run(text.formatted(60_000), List.of("repeat=1")).metrics().get("rto");
-        String tight = text.formatted((long) (1000 * first) + 100);
+        String tight = text.formatted((long) (1000 * first) + 500);
         RunResult result = ResultJson.read(ResultJson.write(run(tight, List.of())));
 
         FirstScreen screen = requireOneCase(tight, result);
-        assertThat(PassStatus.of(result)).isEqualTo(PassStatus.FAIL);
+        assertThat(PassStatus.of(result)).as(screen.title()).isEqualTo(PassStatus.FAIL);
         assertThat(result.metrics()).containsEntry("rto", first);
         assertThat(result.cases()).singleElement().satisfies(each -> {
             assertThat(each.seed())

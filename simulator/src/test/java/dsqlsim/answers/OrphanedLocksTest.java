@@ -126,7 +126,7 @@ class OrphanedLocksTest {
         assertThat(scripted("--set=duration=540s"))
                 .startsWith("FAIL")
                 .contains("the session of a dead client", "engine.keepalive = 360s")
-                .containsPattern("for [\\d.]+ s in total \\(longest: [\\d.]+ s\\)")
+                .containsPattern("for [\\d.]+ s in total \\(limit 100 s; longest: [\\d.]+ s\\)")
                 .containsPattern("RTO \\(downtime\\) [\\d.]+ s 100 s FAIL")
                 .containsPattern("lock, [\\d.]+ s of [\\d.]+ s\\. With engine.keepalive = 3m, the RTO is [\\d.]+ s\\.");
     }

@@ -78,7 +78,8 @@ public final class FaultClause {
             default ->
                 (FaultWords.isOperation(fault)
                         ? "the operation '" + fault.id() + "' ran"
-                        : "the fault '" + fault.id() + "' struck");
+                        : "the " + (FaultWords.isDrilled(fault) ? "fault" : PeriodTitle.noun(fault)) + " '" + fault.id()
+                                + "' struck");
         };
     }
 
@@ -99,6 +100,6 @@ public final class FaultClause {
 
     /** A role needs an article. The name of a place or a node, and a count, need none. */
     private static String withArticle(String target) {
-        return target.matches("(?!(all|any|every|one|a|an|the) )[a-z-]+( .*)?") ? "the " + target : target;
+        return target.matches("(?!(all|any|every|one|a|an|the) )[a-z-]+( [a-z].*)?") ? "the " + target : target;
     }
 }

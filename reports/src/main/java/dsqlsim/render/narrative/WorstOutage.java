@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -372,19 +373,24 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
                         + " of that time, the database was up and requests queued.";
     }
 
-    /** Returns the affected requests and the length of the outage, as a clause. */
-    public String clause() {
+    /** Returns the affected requests and the length of the outage, as a clause. {@code limit} follows that length, and can be empty. */
+    public String clause(String limit) {
         if (degraded().isEmpty()) {
-            return subject() + " " + course();
+            return subject() + " " + course(limit);
         }
-        String length = value().startsWith("until") ? " " : " for ";
+        String length = (value().startsWith("until") ? " " : " for ") + value() + remark(limit);
         if (isOneDegradation()) {
             return "service continued, but "
-                    + degraded().orElseThrow().degradation().effect(length + value());
+                    + degraded().orElseThrow().degradation().effect(length);
         }
         return Words.plural(time.operation()) + " in " + time.region()
                 + (time.workload() == null ? "" : " (workload " + time.workload() + ")")
-                + (isTotal() ? " were down or degraded" : " were degraded") + length + value();
+                + (isTotal() ? " were down or degraded" : " were degraded") + length;
+    }
+
+    private static String remark(String... parts) {
+        String text = Stream.of(parts).filter(each -> !each.isEmpty()).collect(Collectors.joining("; "));
+        return text.isEmpty() ? "" : " (" + text + ")";
     }
 
     /** Returns the sentences that follow the {@link #clause}, each after a space. */
@@ -437,6 +443,10 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
     }
 
     private String course() {
+        return course("");
+    }
+
+    private String course(String limit) {
         boolean runs = FigureOverRuns.isRepeated(result);
         if (Double.isInfinite(seconds)) {
             double begun = FaultWords.begun(fault, time);
@@ -446,25 +456,30 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
                         ? 0
                         : fault.downtime().seconds();
                 if (proven > 0 && observed - proven > SILENT_SECONDS && causes().size() == 1) {
-                    return effect() + " from " + Figures.instant(begun) + " for at least " + Figures.duration(proven);
+                    return effect() + " from " + Figures.instant(begun) + " for at least " + Figures.duration(proven)
+                            + remark(limit);
                 }
                 return effect() + " from " + Figures.instant(begun) + " until the run ended "
-                        + Figures.duration(observed) + " later";
+                        + Figures.duration(observed) + " later"
+                        + remark(limit.isEmpty() || proven == 0 ? "" : "downtime " + value(), limit);
             }
             return runs
                     ? (value().startsWith("not") ? "had " : "were ") + value() + " when the simulation ended"
-                    : effect() + " from " + Figures.instant(begun) + " until the repair";
+                    : effect() + " from " + Figures.instant(begun) + " until the repair" + remark(limit);
         }
         if (isRepeated()) {
             Downtime downtime = downtime();
             return effect() + " " + downtime.count() + " times, starting at "
                     + Figures.instant(Math.round(downtime.first() * 10) / 10.0) + ", for "
-                    + Figures.duration(downtime.total()) + " in total (longest: "
-                    + (isSum() ? Figures.duration(downtime.longest()) : value()) + ")";
+                    + Figures.duration(downtime.total()) + " in total"
+                    + (isSum()
+                            ? remark(limit, "longest: " + Figures.duration(downtime.longest()))
+                            : remark("longest: " + value(), limit));
         }
         return effect()
                 + (value().startsWith("until") ? " " : " for ")
                 + value()
+                + remark(limit)
                 + FaultWords.later(result, fault, time);
     }
 

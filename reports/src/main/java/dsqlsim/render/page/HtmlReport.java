@@ -159,7 +159,7 @@ public final class HtmlReport {
         page.add("Commit path", "", "commit", "lens");
         page.add("Transactions", "Detailed figures", "workloads", "errors", "contention");
         page.add("System", "Details of the size", "size", "events", "places");
-        page.add("Checks", "Details of the checks", "safety", "replications");
+        page.add("Checks", "Details of the checks", "expectations", "safety", "replications");
         page.add("Method", "Model parameters", page.remaining());
         return page;
     }

@@ -45,6 +45,8 @@ import dsqlsim.render.summary.VerdictReasons;
 import dsqlsim.render.summary.WorkloadReport;
 import dsqlsim.render.text.TerminalReport;
 import dsqlsim.report.CostEstimate;
+import dsqlsim.report.ExpectationResult;
+import dsqlsim.report.PassStatus;
 import dsqlsim.report.Replications;
 import dsqlsim.report.Replications.Scalar;
 import dsqlsim.report.Requirement;
@@ -113,6 +115,7 @@ public final class RunReport {
                         report.events().collapsed(),
                         report.availability(),
                         new WorkloadReport(result).section(),
+                        report.expectations(),
                         report.safety(),
                         new Section("assumed", "Assumed values and warnings", report.caveats()),
                         report.assumptions(),
@@ -374,6 +377,16 @@ public final class RunReport {
 
     private List<String> checks(Predicate<SafetyResult> which) {
         return result.safety().stream().filter(which).map(SafetyResult::check).toList();
+    }
+
+    /** The first screen has these limits in words, with their figures. */
+    private Section expectations() {
+        ReportTable table = new TableOf<>(result.expectations())
+                .code("Expectation", ExpectationResult::text)
+                .name("", each -> PassStatus.of(each.verdict()).text(), each -> VerdictWords.tone(each.verdict()))
+                .figure("Line", each -> each.line() == 0 ? "" : Integer.toString(each.line()))
+                .table("Expectations");
+        return new Section("expectations", "Expectations as written", List.of(table.only(DETAIL)));
     }
 
     // ---- what it rests on

@@ -4,7 +4,7 @@ import dsqlsim.render.document.ComposedReport.Picture;
 import dsqlsim.render.drawing.Plot.LegendEntry;
 import dsqlsim.render.drawing.Scale;
 import dsqlsim.render.drawing.Svg;
-import dsqlsim.render.summary.ExpectationTable;
+import dsqlsim.render.summary.ExpectationFigure;
 import dsqlsim.report.ConfirmationText;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
@@ -148,7 +148,7 @@ final class SweepPicture {
                                     figure,
                                     figure,
                                     figure,
-                                    ExpectationTable.value(each),
+                                    ExpectationFigure.value(each),
                                     judged.limit().with(each.verdict()));
                 })
                 .orElse(null);

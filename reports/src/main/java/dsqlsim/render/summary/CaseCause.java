@@ -61,8 +61,10 @@ final class CaseCause {
         Set<String> sentences = new LinkedHashSet<>();
         Story.violations(run).stream()
                 .limit(2)
-                .forEach(each -> sentences.add(
-                        "The check '" + each.check() + "' failed. It requires that " + each.meaning() + "."));
+                .forEach(each -> sentences.add("The check '" + each.check() + "' failed."
+                        + (each.meaning() == null || each.meaning().isEmpty()
+                                ? ""
+                                : " It requires that " + each.meaning() + ".")));
         chosen.stated().stream().filter(LimitRow::isUnmet).forEach(each -> sentences.addAll(of(each)));
         sentences.addAll(outage());
         chosen.stated().stream().filter(each -> !each.isUnmet()).forEach(each -> sentences.addAll(of(each)));

@@ -11,6 +11,7 @@ import dsqlsim.render.narrative.Chronology;
 import dsqlsim.render.narrative.FaultClause;
 import dsqlsim.render.narrative.FaultWords;
 import dsqlsim.render.narrative.MistakeStory;
+import dsqlsim.report.Extent;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.ObservedOutages;
 import dsqlsim.report.RunResult;
@@ -40,7 +41,7 @@ final class CaseWorkloads {
     /** Fewer attempts say little about a state. */
     private static final int ATTEMPTS_MIN = 5;
 
-    /** An abort rate has risen notably if it has doubled, and has gained this much. */
+    /** An abort rate has risen notably if it has doubled, and has gained this much beyond chance. */
     private static final double ABORT_RISE = 0.02;
 
     private static final double MEAN_RISE = 1.5;
@@ -65,6 +66,7 @@ final class CaseWorkloads {
             double from,
             double to,
             @Nullable Double abortRate,
+            List<Double> abortInterval,
             long attempts,
             LatencyStats whole,
             LatencyStats commit,
@@ -82,7 +84,9 @@ final class CaseWorkloads {
                     && before.abortRate != null
                     && after.abortRate != null
                     && after.abortRate >= Math.max(2 * before.abortRate, before.abortRate + ABORT_RISE)
-                    && after.abortRate * after.attempts >= ATTEMPTS_MIN;
+                    && !before.abortInterval.isEmpty()
+                    && !after.abortInterval.isEmpty()
+                    && after.abortInterval.getFirst() > before.abortInterval.getLast();
         }
 
         /** Returns the factor by which the mean latency rose. One late request can double a mean, so it is 0 unless the median rose too. */
@@ -132,7 +136,11 @@ final class CaseWorkloads {
         return changes.stream().filter(this::isSlowed).max(Comparator.comparingDouble(WorkloadChange::slowdown));
     }
 
+    /** A load that fails by itself becomes slower without any fault. */
     boolean isSlowed(WorkloadChange of) {
+        if (of.workload.outageWithoutFault() != null) {
+            return false;
+        }
         return of.slowdown() >= MEAN_RISE
                 || (of.slowdown() >= ONLY_RISE
                         && !hasOutage()
@@ -140,7 +148,7 @@ final class CaseWorkloads {
     }
 
     private boolean hasOutage() {
-        return run.faults().stream().anyMatch(each -> each.downtime().seconds() > 0);
+        return run.faults().stream().anyMatch(each -> !each.downtime().equals(Extent.of(0, true)));
     }
 
     private WorkloadChange change(Chronology chronology, WorkloadResult workload) {
@@ -158,6 +166,7 @@ final class CaseWorkloads {
                             run.run().warmup(),
                             run.run().simulated(),
                             aborts,
+                            List.of(),
                             attempts,
                             whole(latency),
                             stats(latency, WorkloadInterval.COMMIT),
@@ -215,6 +224,7 @@ final class CaseWorkloads {
                 of.from(),
                 of.to(),
                 of.abortRate(),
+                of.abortRateInterval(),
                 of.attempts(),
                 whole(of.latency()),
                 row.latency(WorkloadInterval.COMMIT),

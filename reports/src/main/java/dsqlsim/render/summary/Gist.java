@@ -123,13 +123,14 @@ public final class Gist {
     /** {@code seeds} follows the limits that did not pass. */
     private static String outcome(DecidingCase chosen, String seeds) {
         List<HeadlinePart> all = harms(chosen);
-        for (LimitRow row : chosen.stated()) {
+        for (LimitRow row : figuresToState(chosen)) {
             if (all.stream()
                     .noneMatch(each -> each.limit != null && (each.limit == row || isSameFigure(each.limit, row)))) {
                 all.add(limited(chosen, row));
             }
         }
         all.addAll(rises(chosen));
+        all.add(new HeadlinePart(Harm.NONE, testedElsewhere(chosen)));
         all.sort(Comparator.comparing((HeadlinePart each) -> !(each.isUnmet() && each.limit == chosen.deciding()))
                 .thenComparing(each -> !each.isUnmet())
                 .thenComparing(HeadlinePart::harm));
@@ -149,6 +150,14 @@ public final class Gist {
         }
         sentences.removeIf(String::isEmpty);
         return String.join(" ", sentences);
+    }
+
+    /** The sentences on outages and data say why such a limit is not verified. Its figure alone would read like a pass. */
+    private static List<LimitRow> figuresToState(DecidingCase chosen) {
+        return chosen.stated().stream()
+                .filter(each ->
+                        !each.isUnverified() || !(each.is(MetricKind.DOWNTIME) || each.is(MetricKind.DATA_LOSS)))
+                .toList();
     }
 
     private static boolean isSameFigure(LimitRow one, LimitRow other) {
@@ -195,6 +204,21 @@ public final class Gist {
         return all;
     }
 
+    /** Says that a limit passes on the evidence of other seeds, if the shown run did not test its fault. */
+    private static String testedElsewhere(DecidingCase chosen) {
+        return chosen.limits().stream()
+                .filter(each -> each.limit() != null
+                        && each.figure().status() == PassStatus.PASS
+                        && hasOtherRuns(chosen.result()))
+                .filter(each -> each.limit().isOfAbsentFault(chosen.run().faults())
+                        || (each.fault() != null && each.fault().noEffect() != null))
+                .map(_ -> "The pass rests on other seeds, in which a fault had an effect.")
+                .filter(_ -> WorstOutage.hadNoEffect(chosen.run(), chosen.run().faults())
+                        || chosen.run().faults().isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
     private static boolean hasOtherRuns(RunResult result) {
         return FigureOverRuns.isRepeated(result)
                 || (result.confirmation() != null && result.confirmation().runs() > 1);
@@ -203,7 +227,7 @@ public final class Gist {
     /** The sentences on the data follow the figure of their limit, if the title states that limit. */
     private static HeadlinePart dataLoss(DecidingCase chosen, DataLoss loss) {
         Harm harm = loss.destroysData() ? Harm.LOST_COMMITS : Harm.NONE;
-        return chosen.stated().stream()
+        return figuresToState(chosen).stream()
                 .filter(each -> each.is(MetricKind.DATA_LOSS))
                 .findFirst()
                 .map(each -> limited(chosen, each))
@@ -235,15 +259,14 @@ public final class Gist {
                 + (ExpectationFigure.coversAllWorkloads(run, key) ? " of all workloads" : "")
                 + (ExpectationFigure.coversWholeRun(run, key) ? " over the whole run" : "");
         String figure = row.figure().value();
+        String clause = row.isUnverified() && row.value() == null
+                ? "the " + name + " is unknown" + row.against()
+                : "the " + name + " was " + (figure.isEmpty() ? "unknown" : figure) + row.against()
+                        + (row.isUnverified() ? ", which is not yet verified" : "");
         FaultResult fault = !row.isAboutFaults()
                 ? null
                 : row.fault() != null ? row.fault() : run.faults().size() == 1 ? chosen.fault() : null;
-        return new HeadlinePart(
-                Harm.LIMITED_FIGURE,
-                fault,
-                "the " + name + " was " + (figure.isEmpty() ? "unknown" : figure) + row.against(),
-                row,
-                "");
+        return new HeadlinePart(Harm.LIMITED_FIGURE, fault, clause, row, "");
     }
 
     /** States the largest notable rise of an abort rate, and of a latency. */
@@ -454,7 +477,7 @@ public final class Gist {
         return new HeadlinePart(
                 Harm.ofOutage(outage.isTotal()),
                 judged,
-                outage.clause() + (limit == null ? "" : limit.against()),
+                outage.clause(limit == null ? "" : limit.limitText()),
                 limit,
                 outage.remarks() + others + repair);
     }

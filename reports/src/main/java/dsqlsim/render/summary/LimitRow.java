@@ -48,6 +48,10 @@ public record LimitRow(
         return severity() > 1;
     }
 
+    boolean isUnverified() {
+        return figure.status() == PassStatus.UNKNOWN;
+    }
+
     boolean isMissed() {
         return figure.status() == PassStatus.FAIL;
     }
@@ -64,7 +68,7 @@ public record LimitRow(
     }
 
     /** Returns false for a figure that no fault changes. */
-    boolean isAboutFaults() {
+    public boolean isAboutFaults() {
         return metric != null
                 && metric.name() != MetricName.COST
                 && !metric.period().is(PeriodType.BEFORE);
@@ -81,7 +85,7 @@ public record LimitRow(
     }
 
     /** Returns the share of the limit that the figure uses; 0 for a guard. */
-    public double used() {
+    double used() {
         if (value == null || !limitsHarm()) {
             return 0;
         }
@@ -97,12 +101,13 @@ public record LimitRow(
 
     /** Returns the bound in parentheses, after a space; empty without a limit. */
     String against() {
-        if (limit == null) {
-            return "";
-        }
+        return limit == null ? "" : " (" + limitText() + ")";
+    }
+
+    String limitText() {
         return limitsHarm() && !metric.name().isHigherBetter()
-                ? " (limit " + Figures.value(limit.bound(), limit.unit()) + ")"
-                : " (expected: " + bound(limit) + ")";
+                ? "limit " + Figures.value(limit.bound(), limit.unit())
+                : "expected: " + bound(limit);
     }
 
     /** Returns the comparison and its bound in words. */

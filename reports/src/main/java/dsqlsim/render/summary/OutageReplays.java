@@ -18,11 +18,12 @@ import java.util.stream.Collectors;
 
 /** Words the replays that tested the cause of an outage. Those that a user can apply are remedies, and the others are details. */
 record OutageReplays(RunResult run, WorstOutage outage) {
-    /** The keys that stand for a setting of a real system. */
+    /** The keys that stand for a setting of a real system: those of the remedies, and those of PostgreSQL itself. */
     private static final Pattern REAL_SETTINGS =
             Pattern.compile(FactFile.resource("dsqlsim/ledger/real-settings.yaml").entries().stream()
                     .map(each -> each.text("keys"))
-                    .collect(Collectors.joining("|", "(workload[.][^.]+[.])?(", ")")));
+                    .collect(Collectors.joining(
+                            "|", "(workload[.][^.]+[.])?(", "|engine.keepalive|self-managed[.].*)")));
 
     List<String> remedies() {
         List<String> sentences = new ArrayList<>(

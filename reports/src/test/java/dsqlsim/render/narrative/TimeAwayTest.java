@@ -40,18 +40,20 @@ class TimeAwayTest {
 
     @Test
     void anRtoWithoutEvidenceIsUnknown() {
-        assertThat(Gist.of(with())).startsWith("The RTO is unknown: too few requests were sent before the fault.");
+        assertThat(Gist.of(with()))
+                .contains("the RTO is unknown (limit 30 s): too few requests were sent before the fault.");
     }
 
     @Test
     void pageAndSentencesSayWhen() {
         RunResult late = with(time(95.0, 12.0));
         assertThat(ChartData.json(late)).contains("\"outage\":[95.0,107.0]");
-        assertThat(Gist.of(late)).startsWith("Writes in us-east-1 were unavailable for 12 s, starting at 95 s.");
+        assertThat(Gist.of(late))
+                .contains("writes in us-east-1 were unavailable for 12 s (limit 30 s), starting at 95 s.");
         assertThat(Story.recovery(late, late.faults().get(0)))
                 .containsExactly("Clients in us-east-1: writes were unavailable for 12 s, starting at 95 s.");
         assertThat(Gist.of(with(time(95.0, null))))
-                .contains("were unavailable from 95 s until the run ended 205 s later.");
+                .contains("were unavailable from 95 s until the run ended 205 s later (limit 30 s).");
         assertThat(Gist.of(with(time(95.127, 12.0)))).contains(", starting at 95.1 s.");
         assertThat(Gist.of(with(time(60.2, 12.0)))).contains("were unavailable for 12 s.");
     }

@@ -107,8 +107,7 @@ class HtmlReportTest {
     @Test
     void aRunWithoutAnythingIsAPageToo() {
         assertThat(HtmlReport.render(Sample.empty()))
-                .contains("No objective or expectation applies")
-                .containsOnlyOnce("<section ")
+                .contains("For a verdict, add")
                 .contains("<section id=\"part-method\"");
     }
 
@@ -118,7 +117,7 @@ class HtmlReportTest {
         assertThat(result.verdict()).isEqualTo(RunVerdict.MET);
         assertThat(HtmlReport.render(result))
                 .contains(
-                        "<h1>Writes in us-east-2 were unavailable for 11.2 s. The same holds for reads. No data was lost.</h1>",
+                        "When a partition of 120 s left us-east-2 isolated, writes in us-east-2 were unavailable for 11.2 s (limit 30 s).</h1>",
                         "<header class=\"good\">",
                         "<span class=\"badge\">PASS</span>");
     }

@@ -109,13 +109,13 @@ class FirstScreenTest {
 
         assertThat(screen(result))
                 .startsWith("FAIL ")
-                .contains("RTO (zone faults) 2 s 30 s PASS", "RTO (region faults) 45 s 30 s FAIL", "objectives 3/4");
+                .contains("RTO (zone faults) 2 s 30 s PASS", "RTO (region faults) 45 s 30 s FAIL");
         assertThat(MarkdownReport.render(RunReport.of(result, List.of())))
                 .startsWith("## FAIL: ")
                 .contains("| RTO (region faults) | **45 s** | 30 s | **FAIL** |");
         assertThat(HtmlReport.render(result))
-                .contains("<span class=\"badge\">FAIL</span>", "<li>Objective missed: RTO (region faults)")
-                .contains("class=\"card good\"><a class=\"label\" href=\"#def-rto\">RTO (zone faults)");
+                .contains("<span class=\"badge\">FAIL</span>", "were unavailable for 45 s (limit 30 s)")
+                .contains("<a href=\"#def-rto\">RTO (zone faults)");
     }
 
     @Test
@@ -125,35 +125,35 @@ class FirstScreenTest {
                 RunVerdict.MISSED,
                 fault("region", objective(Verdict.UNKNOWN), NO_LOSS, reason, outage("write", null, null)));
 
-        assertThat(screen(result))
-                .startsWith("UNKNOWN ")
-                .contains("The RTO is unknown: " + reason + ".", "RTO (downtime) unknown 30 s UNKNOWN " + reason);
-        assertThat(Gist.of(result)).isEqualTo("The RTO is unknown: " + reason + ". No data was lost.");
+        assertThat(screen(result)).startsWith("UNKNOWN ").contains("RTO (downtime) unknown 30 s UNKNOWN " + reason);
+        assertThat(Gist.of(result)).endsWith(", the RTO is unknown (limit 30 s): " + reason + ". No data was lost.");
     }
 
     @Test
     void aRunWithoutObjectivesDoesNotPass() {
         assertThat(screen(result(RunVerdict.MET, fault("zone", null, NO_LOSS, null, outage("write", null, null)))))
                 .startsWith("NO OBJECTIVE ")
-                .contains("not recovered", "No objective or expectation applies")
-                .doesNotContain("PASS");
+                .contains("not recovered", "No objective applies")
+                .containsOnlyOnce("PASS")
+                .contains("Safety checks 9 of 9 PASS");
     }
 
     @Test
     void theWorstOperationIsNamed() {
         assertThat(gist(outage("write", 3.0, null), outage("read", 60.0, null)))
-                .startsWith("Reads in us-east-1 (workload payments) were unavailable for 60 s.")
+                .contains("struck, reads in us-east-1 (workload payments) were unavailable for 60 s.")
                 .contains("Writes in us-east-1 were unavailable for 3 s.");
     }
 
     @Test
     void partialRepeatedHungAndSharedOutagesAreDescribed() {
         assertThat(gist(outage("write", 180.0, downtime(1, 180, 0.0802, 0, List.of()))))
-                .startsWith("8 % of writes in us-east-1 (workload payments) failed for 180 s.");
+                .contains("struck, 8 % of writes in us-east-1 (workload payments) failed for 180 s.");
         assertThat(gist(outage("write", 20.3, downtime(8, 160, 1, 0, List.of()))))
                 .contains("8 times", "160 s in total", "longest: 20.3 s");
         assertThat(gist(outage("write", 120.0, downtime(1, 120, 0.35, 14, List.of()))))
-                .isEqualTo("35 % of writes in us-east-1 (workload payments) stalled for 120 s. No data was lost.");
+                .contains(
+                        "struck, 35 % of writes in us-east-1 (workload payments) stalled for 120 s. No data was lost.");
         assertThat(gist(outage("write", 60.0, downtime(1, 60, 1, 0, List.of("crash")))))
                 .contains("shared between the faults zone-fault and crash");
     }

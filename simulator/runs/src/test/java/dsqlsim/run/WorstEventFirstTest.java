@@ -77,7 +77,7 @@ class WorstEventFirstTest {
     @ValueSource(ints = {1, 2, 3})
     void aTotalOutagePrecedesItsTail(int seed) throws InvalidScenario {
         assertThat(Words.split(Gist.of(run(STANDBY, seed))).get(0))
-                .matches("(Back after|Some clients had no service for|\\w+ in [^%]+ were unavailable for) [\\d.]+ s.*");
+                .matches("When [^%]+ were (unavailable|down or degraded) for [\\d.]+ s.*");
     }
 
     @Test
@@ -85,7 +85,8 @@ class WorstEventFirstTest {
     void aShortStopPrecedesALongerDegradation() throws InvalidScenario {
         RunResult result = run(SALE, "faults.1={id: stop, at: 40s, for: 3s, region-outage: us-west-2}", "duration=70s");
 
-        assertThat(Gist.of(result)).matches("(?s)[^.%]*(unavailable for|Back after).*Service continued, but.*");
+        assertThat(Gist.of(result))
+                .matches("(?s)[^.%]*(unavailable for|down or degraded for).*[Ss]ervice continued, but.*");
     }
 
     @ParameterizedTest
@@ -95,7 +96,8 @@ class WorstEventFirstTest {
         RunResult result = run(CONFLICTS, "faults.1.at=" + at + "s");
 
         assertThat(Gist.of(result))
-                .matches("(Back after|Service stopped for) (3\\.[7-9]\\d?|4|4\\.[0-3]\\d?) s; .*")
+                .matches(
+                        "When [^%]* were down or degraded for [^%]*(Back after|Service stopped for) (3\\.[7-9]\\d?|4|4\\.[0-3]\\d?) s; .*")
                 .contains(at == 38 ? "; before that, " : "; then ");
         assertThat(result.workloads().get(0).intervals())
                 .filteredOn(each -> each.service() == IntervalService.OUTAGE)
@@ -162,8 +164,9 @@ class WorstEventFirstTest {
     @Tag("long")
     void anIncidentPrecedesALoadThatFailsALittleWithoutIt() throws InvalidScenario {
         assertThat(Gist.of(run(SALE)))
-                .containsSubsequence("Service continued, but", "The load fails without any fault")
-                .endsWith("must be served. Spread the writes over more rows. No data was lost.");
+                .containsSubsequence("service continued, but", "The load fails without any fault")
+                .contains("must be served. Spread the writes over more rows.")
+                .endsWith("No data was lost.");
     }
 
     @Test
@@ -210,9 +213,8 @@ class WorstEventFirstTest {
                         "after the repair");
         assertThat(screen)
                 .containsPattern("18 s to 26 s +degraded, load change \\+ clock fault .* [\\d.]+/s")
-                .containsPattern("Commit mean +[\\d.]+ ms -> [45]\\d(\\.\\d)? ms")
                 .containsPattern("buy recovers after [\\d.]+ s of degraded service")
-                .containsPattern("(?m)^ *Abort rate .* -> degraded, load change \\+ clock fault$")
+                .containsPattern("Arrows: before the faults -> degraded, ")
                 .doesNotContainPattern("(?m)(^\\d.* s  +[a-z][^\\d\\n]* -\\n){3}");
     }
 

@@ -78,24 +78,39 @@ record CaseSeeds(RunResult result, Map<Long, RunLimits> runs) {
                 .map(Map.Entry::getKey);
     }
 
-    /** Returns the seed of the stated run that shows the verdict best. */
+    /** Returns the seed of the stated run that shows the verdict best. Among passes, it is the one that leaves a limit the least room. */
     long shownSeed() {
         StudySummary all = result.replications().summary();
-        Optional<LimitRow> deciding = new LimitRows(result, List.of()).deciding();
-        Optional<Long> seed = deciding.filter(each -> each.id() != null)
-                .flatMap(row -> worstSeed(row.id(), Verdict.MET)
-                        .filter(each -> severity(runs.get(each)
-                                        .of(row.id())
-                                        .orElseThrow()
-                                        .verdict())
-                                == all.severity()));
+        LimitRows rows = new LimitRows(result, List.of());
         if (all.severity() > 0) {
-            return seed.orElse(all.seed());
+            return rows.deciding()
+                    .map(LimitRow::id)
+                    .flatMap(limit -> worstSeed(limit, Verdict.MET)
+                            .filter(seed -> severity(reading(seed, limit).verdict()) == all.severity()))
+                    .orElse(all.seed());
         }
-        return seed.filter(_ -> deciding.orElseThrow().used() > 0)
+        return rows.all().stream()
+                .filter(each -> each.id() != null && each.isAboutFaults())
+                .flatMap(row ->
+                        worstSeed(row.id(), Verdict.MET)
+                                .map(seed -> Map.entry(seed, used(reading(seed, row.id()))))
+                                .stream())
+                .filter(each -> each.getValue() > 0)
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
                 .or(() -> result.replications().worst().stream()
                         .max(Comparator.comparing(WorstRun::rto, Outages.BY_LENGTH))
                         .map(WorstRun::seed))
                 .orElse(result.run().seed());
+    }
+
+    private LimitReading reading(long seed, StatedLimit limit) {
+        return runs.get(seed).of(limit).orElseThrow();
+    }
+
+    private static double used(LimitReading of) {
+        return of.figure() == null || of.figure().harm() == 0
+                ? 0
+                : of.figure().harm() / of.figure().allowed();
     }
 }

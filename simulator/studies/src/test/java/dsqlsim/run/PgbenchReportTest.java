@@ -53,7 +53,7 @@ class PgbenchReportTest {
         assertThat(result.workloads().get(0).transactions().open()).isEqualTo(1);
         assertThat(TerminalReport.render(RunReport.of(result, List.of()), false, 100))
                 .contains("transactions succeeded. 1 had not finished at the end.")
-                .containsPattern("Failed requests +0 ");
+                .containsPattern("workload-1 +0 of ");
     }
 
     @ParameterizedTest

@@ -17,7 +17,7 @@ import dsqlsim.parallel.Tasks;
 import dsqlsim.refit.OperatorPolicy;
 import dsqlsim.refit.Port;
 import dsqlsim.render.assessment.AssessmentWords;
-import dsqlsim.render.summary.Gist;
+import dsqlsim.render.summary.Summarizer;
 import dsqlsim.report.AssessmentReport;
 import dsqlsim.report.AssessmentResult;
 import dsqlsim.report.AssessmentResult.DecidingFact;
@@ -143,7 +143,7 @@ class AssumedValuesTest {
                 Assessments.read(RDS, "duration=200s", "faults=[{at: 5s, crash: {role: writer}}]", override);
         RunResult result = Runs.run(scenario, scenario.topology().design(), 1, Options.STANDARD);
         assertThat(result.verdict()).isEqualTo(RunVerdict.MISSED);
-        return Gist.of(result);
+        return Summarizer.summaryOf(result).text();
     }
 
     private static AssessmentResult assess(AssessmentStage until, String... overrides) {
