@@ -321,7 +321,7 @@ final class ClientOracles {
         return stalls;
     }
 
-    /** Returns the time after which a request no longer waited. Behind a proxy, its first statement waits instead of BEGIN. */
+    /** Returns the end of a request's last wait. Behind a proxy, its first statement can wait instead of BEGIN. */
     private static long promptSince(MetricLog log, Request request) {
         Attempt last = request.attempts.getLast();
         return log.calls.stream()

@@ -54,7 +54,7 @@ class FoundSystemsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"stall-before-the-end", "pause-since-a-fault"})
+    @ValueSource(strings = {"stall-before-the-end", "pause-since-a-fault", "pause-after-work", "work-after-a-stall"})
     @Tag("long")
     void aBriefStallHasItsFigure(String name) throws Exception {
         new MetricOraclesTest().checkStored(name);

@@ -105,7 +105,7 @@ class JudgedWaitsTest {
             value = {
                 "dsql-single-region, regions: [us-east-1] | 300 | until the run ended 300 s later.",
                 "aurora-global, regions: [us-east-1, us-west-2] | 300 | until the run ended 300 s later.",
-                "dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2 | 300 | until the run ended 300 s later."
+                "dsql-multi-region, regions: [us-east-1, us-east-2] | 300 | until the run ended 300 s later."
             })
     void rareRequestsGiveOneFigureForALostRegion(String topology, double seconds, String ending) throws Exception {
         RunResult result = new LoggedRun("""

@@ -24,7 +24,7 @@ final class InstanceGrid {
     /** By region of the scenario, the region whose nodes stand for it. A restore into another region exchanges two entries. */
     private final int[] simulated;
 
-    /** The time from which a host serves after its last loss of power; the maximum while it has none. Looked up, never iterated. */
+    /** The time from which a host serves after a power loss; the maximum during one. Looked up, never iterated. */
     private final Map<ClientSite, Long> readyAtNanos = new HashMap<>();
 
     InstanceGrid(World world, boolean withBalancers) {

@@ -242,7 +242,7 @@ public final class DesignRisk {
         return observed;
     }
 
-    /** Returns a run in which a failure outlasts the timer that it starts. Such a run is expensive, so all episodes share it. */
+    /** Returns a run in which a failure outlasts the timer that it starts. All episodes share this expensive run. */
     private synchronized EpisodeOutcome pastOnset(int hazard) {
         Episode episode = Episode.of(hazard, effort.onsetSeconds.get(hazard) + effort.watchedSeconds);
         return pastOnset.computeIfAbsent(

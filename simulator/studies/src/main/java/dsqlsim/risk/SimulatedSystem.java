@@ -136,7 +136,7 @@ final class SimulatedSystem implements FailingSystem, FailureJudge {
                 / NANOS;
     }
 
-    /** Returns {@link DesignRisk.Effort#onsetSeconds}. Clocks keep their bound for some time, and open connections outlive refusals. */
+    /** Returns {@link DesignRisk.Effort#onsetSeconds}: the lifetime of the clocks' bound, or of open connections. */
     static Map<Integer, Double> onsetSeconds(Port fit, List<FailureRate> failures) {
         Settings settings = fit.scenario().settings().remembering();
         boolean dsql = fit.architecture().family() == Family.DSQL;

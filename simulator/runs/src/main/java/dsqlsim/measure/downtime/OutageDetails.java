@@ -387,7 +387,7 @@ final class OutageDetails {
                 : null;
     }
 
-    /** Returns true if the only region that the clients of a series use is still lost, and no later event can have helped them. */
+    /** Returns true if the only region of a series' clients is still lost, and no later event can have helped them. */
     boolean lostItsRegion(SeriesId series, Injection injection) {
         List<ClientTraits> clients = clientsOf(series);
         return entry.kind().equals("region-outage")

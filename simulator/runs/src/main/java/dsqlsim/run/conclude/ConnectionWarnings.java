@@ -85,8 +85,7 @@ record ConnectionWarnings(FinishedRun run) {
                 .findFirst()
                 .map(each -> Doubt.of(
                                 WarningKind.OMITTED_BEHAVIOUR,
-                                each.name()
-                                        + ": real DSQL may bill the new connection of each request, which this run omits",
+                                each.name() + ": real DSQL may bill each request's connection, which this run omits",
                                 "measure TotalDPU under this load, and fit " + COMPUTE + " to it")
                         .about(MetricKind.COST));
     }

@@ -76,7 +76,7 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
         return doubts;
     }
 
-    /** Users who waited for the return of power also wait for the instances, unless health checks remove their zone first. */
+    /** Users who waited for power also wait for the instances, unless health checks remove their zone first. */
     private List<Doubt> startingInstances(FaultResult fault) {
         UnstatedTime time = UnstatedTime.APPLICATION_START;
         boolean awaited = Stream.concat(
@@ -99,7 +99,7 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
         return longerOutage(fault, time.reason(), time.step(), further);
     }
 
-    /** Returns true if users waited for a repair. An outage that a traffic switch ended just before it does not count. */
+    /** Returns true if users waited for a repair. A traffic switch can end their outage just before it. */
     private boolean isDownAt(FaultResult fault, double at) {
         double early =
                 during(fault, EventTypes.TRAFFIC_SWITCH_STARTED).findAny().isPresent()

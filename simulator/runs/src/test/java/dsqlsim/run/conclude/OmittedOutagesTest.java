@@ -106,7 +106,8 @@ class OmittedOutagesTest {
                 duration: 100s
                 repeat: 20
                 topology: {architecture: aurora-multi-az}
-                workload: [{name: app, arrivals: 3/s, timeout: 2s, transactions: {writes: 1}, application: {standby: none}}]
+                workload:
+                  - {name: app, arrivals: 3/s, timeout: 2s, transactions: {writes: 1}, application: {standby: none}}
                 faults: [{at: 10s, %s}]
                 objectives: {rto: %s}
                 """.formatted(fault, rto), override)).isEqualTo(expected);
@@ -122,7 +123,8 @@ class OmittedOutagesTest {
                 repeat: 20
                 topology: {architecture: active-active-lww, regions: [us-east-1, us-east-2]}
                 settings: {application.health-check: 10s, application.accelerator-delay: 15s}
-                workload: [{arrivals: 3/s, transactions: {reads: 1}, application: {standby: us-east-2, switch: accelerator}}]
+                workload:
+                  - {arrivals: 3/s, transactions: {reads: 1}, application: {standby: us-east-2, switch: accelerator}}
                 faults: [{at: 10s, for: %s, region-outage: us-east-1}]
                 objectives: {rto: 1m}
                 """.formatted(lasts), "seed=1")).isEqualTo(expected);
@@ -144,7 +146,7 @@ class OmittedOutagesTest {
                 topology: {architecture: aurora-global, regions: [us-east-1, us-east-2]}
                 settings: {application.zonal-shift: 10s, routing.dns-ttl: 10s, route53.interval: 10s}
                 workload:
-                  - {name: app, arrivals: 5/s, timeout: 2s, transactions: {writes: 1}, application: {standby: us-east-2}}
+                  - {arrivals: 5/s, timeout: 2s, transactions: {writes: 1}, application: {standby: us-east-2}}
                 faults: [{at: 10s, %s}]
                 objectives: {rto: 100s}
                 """.formatted(fault), "application.keep-alive=" + keepAlive))

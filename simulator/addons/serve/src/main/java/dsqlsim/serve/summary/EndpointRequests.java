@@ -95,7 +95,7 @@ final class EndpointRequests {
         wasPrompt = true;
     }
 
-    /** Returns true if a slow answer is not late beside the preceding one. Its probes would make steady slowness look like stalls. */
+    /** Returns true if a slow answer is not late beside the preceding one. Probes would make it look like a stall. */
     private boolean isSteady(TimedRequest request) {
         Map.Entry<Long, Long> preceding = slowAnswers.floorEntry(request.sentAt);
         if (preceding == null) {
