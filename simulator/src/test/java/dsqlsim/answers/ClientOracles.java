@@ -196,7 +196,8 @@ final class ClientOracles {
                     && each.start() <= end
                     && (operation != Operation.COMMIT || each.attempt().plan.claimsRows())
                     && of.covers(each.attempt().plan)) {
-                if (each.end() != OPEN && of.has(each.start())) {
+                if (each.end() != OPEN
+                        && of.has(of.countedAt(of.log().requestOf(each.attempt()), each.start(), each.end()))) {
                     finished.add(each.end() - each.start());
                 } else if (each.end() == OPEN && of.hasOpen(of.log().requestOf(each.attempt()), each.start())) {
                     hangs |= of.hangs(of.log().requestOf(each.attempt()));

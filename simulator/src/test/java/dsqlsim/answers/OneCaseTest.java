@@ -142,6 +142,16 @@ class OneCaseTest implements AnswerProperty {
     }
 
     @Test
+    void aCommitThatTheFaultStallsIsNotOneBeforeIt() throws Exception {
+        String text = PEERS
+                + "faults: [{at: 8s, for: 3s, pause: {role: journal}}]\nexpect: [latency.commit.max < 1s during before]\n";
+        RunResult result = run(text, List.of("workload.0.arrivals=150/s", "workload.0.timeout=never", "duration=14s"));
+
+        assertThat(result.expectations().getFirst().value()).isLessThan(0.2);
+        assertThat(result.metrics().get("latency.commit.max")).isGreaterThan(3);
+    }
+
+    @Test
     void aPassThatOnlyTheRepairAllowsSaysSo() throws Exception {
         String text = PEERS
                 + "faults: [{at: 8s, for: 6s, pause: {role: journal}}]\nobjectives: {infrastructure: {rto: 20s}}\n";

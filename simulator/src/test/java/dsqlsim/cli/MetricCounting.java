@@ -15,7 +15,7 @@ final class MetricCounting {
             abort-rate, aborts-on, aborted.*, unknown | Attempts that ended | Start of the attempt
             retry-amplification | All attempts and all transactions | Start of each
             duplicates | Transactions of which two attempts took effect, even if a failover later loses one | Start of the transaction
-            latency.begin.*, latency.read.*, latency.statement.*, latency.commit.* | Operations that succeeded, also in attempts that failed later | Start of the operation
+            latency.begin.*, latency.read.*, latency.statement.*, latency.commit.* | Operations that succeeded, also in attempts that failed later | Start of the operation, or overtaking fault
             read-wait.*, lock-wait.*, quorum-wait.*, commit-wait.*, replication-lag.* | Waits that ended, also by a crash or a timeout. A lost DSQL leader's commits await their quorum until its successor serves. | Start of the wait
             failover-gap, leader-gap, election-terms | Replaced leaders | Loss of the leader
             abandoned, events, conflicts, unnoticed-conflicts, lost-updates, causal-inversions, cache-* | Events | The event

@@ -55,7 +55,7 @@ class TimeAwayTest {
         assertThat(Gist.of(with(time(95.0, null))))
                 .contains("were unavailable from 95 s until the run ended 205 s later (limit 30 s).");
         assertThat(Gist.of(with(time(95.127, 12.0)))).contains(", starting at 95.1 s.");
-        assertThat(Gist.of(with(time(60.2, 12.0)))).contains("were unavailable for 12 s.");
+        assertThat(Gist.of(with(time(60.2, 12.0)))).contains("were unavailable for 12 s (limit 30 s).");
     }
 
     @Test
