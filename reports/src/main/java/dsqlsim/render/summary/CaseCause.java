@@ -219,6 +219,7 @@ final class CaseCause {
                 .isPresent();
         List<String> sentences =
                 new ArrayList<>(ofOutage ? outage() : source.stream().toList());
+        source.flatMap(_ -> ContentionReport.rowName(run)).ifPresent(sentences::add);
         chosen.workloads()
                 .mostAborts()
                 .filter(CaseCause::commitsAreSlower)

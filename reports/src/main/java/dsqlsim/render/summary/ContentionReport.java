@@ -108,6 +108,17 @@ public final class ContentionReport {
                                         : "") + ".");
     }
 
+    /** Returns a sentence that explains the name of the hottest row; empty if that name has the form of a key in SQL. */
+    static Optional<String> rowName(RunResult result) {
+        return result.contention() == null || result.contention().pairs().isEmpty()
+                ? Optional.empty()
+                : HotRows.of(result).stream()
+                        .limit(1)
+                        .filter(each -> new ContentionReport(result).isNumbered(each))
+                        .map(each -> new ContentionReport(result).label(each) + " is the row with the key "
+                                + each.key().getFirst() + " in the table " + each.table() + ".");
+    }
+
     private List<SummaryLine> findings() {
         List<SummaryLine> lines = new ArrayList<>();
         String end = FigureOverRuns.firstRun(result) + ".";
@@ -349,9 +360,13 @@ public final class ContentionReport {
     }
 
     /** Names a row as the result's hot keys and causes do. */
+    private boolean isNumbered(RowAborts row) {
+        return row.key().size() == 1
+                && result.hotKeys().stream().anyMatch(each -> each.key().startsWith(row.table() + "/"));
+    }
+
     private String label(RowAborts row) {
-        if (row.key().size() == 1
-                && result.hotKeys().stream().anyMatch(each -> each.key().startsWith(row.table() + "/"))) {
+        if (isNumbered(row)) {
             return row.table() + "/" + row.key().get(0);
         }
         List<String> parts = row.key().stream().map(String::valueOf).toList();

@@ -372,14 +372,12 @@ class EstimatedRunTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "10; [{lock: main(1..5)}, {work: 10ms}]; MET",
-                "90000; [{lock: main(1..5)}, {work: 3s}]; UNKNOWN",
-                "90000; [{work: 3s}, {lock: main(1..5)}]; MET",
-                "10; [{lock: main(1..5)}, {work: 3s, when: 'random(1, 9000) <= 1'}]; UNKNOWN",
-                "10; [{lock: main(1..5)}, {work: 5ms}, {work: 3s, when: 'random(1, 9000) <= 1'}]; UNKNOWN",
-                "90000; [{lock: main(1..5)}, {read: main(1), times: 3000}]; UNKNOWN"
+                "10; [{lock: main(1..5)}, {work: 10ms}]; MET; false",
+                "90000; [{lock: main(1..5)}, {work: 3s}]; MET; true",
+                "10; [{lock: main(1..5)}, {work: 5ms}, {work: 3s, when: 'random(1, 9000) <= 1'}]; MET; true",
+                "90000; [{lock: main(1..5)}, {read: main(1), times: 3000}]; UNKNOWN; false"
             })
-    void aPassNeedsEachTypeThatWorksWithLocksInTheSamples(int weight, String steps, Verdict verdict)
+    void aPassNeedsEachTypeThatWorksWithLocksInTheSamples(int weight, String steps, Verdict verdict, boolean whole)
             throws InvalidScenario {
         RunResult result = run(scenario(
                 "duration=20m",
@@ -391,7 +389,8 @@ class EstimatedRunTest {
                 "faults=[]",
                 "expect=[latency.transaction.p50 < 500ms]"));
 
-        assertThat(result.run().estimate().label()).startsWith("estimate at the real load, with samples for ");
+        // A rare, long delay forbids samples, so that the whole run decides.
+        assertThat(result.run().estimate().isWhole()).isEqualTo(whole);
         assertThat(verdicts(result)).containsExactly(verdict);
         assertThat(result.run().estimate().closeCalls().toString().contains("bank/close"))
                 .isEqualTo(verdict == Verdict.UNKNOWN);
@@ -415,8 +414,8 @@ class EstimatedRunTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, UNKNOWN", "20, MET"})
-    void aPassNeedsEachTypeThatWorksWithMuchOfItsPoolInTheSamples(int pool, Verdict verdict) throws InvalidScenario {
+    @CsvSource({"3, true", "20, false"})
+    void aRareTypeThatWorksWithMuchOfItsPoolNeedsTheWholeRun(int pool, boolean whole) throws InvalidScenario {
         RunResult result = run(scenario(
                 "duration=20m",
                 "topology={architecture: aurora-multi-az, regions: [us-east-1]}",
@@ -425,7 +424,8 @@ class EstimatedRunTest {
                 "faults=[]",
                 "expect=[latency.transaction.p50 < 500ms]"));
 
-        assertThat(verdicts(result)).containsExactly(verdict);
+        assertThat(result.run().estimate().isWhole()).isEqualTo(whole);
+        assertThat(verdicts(result)).containsExactly(Verdict.MET);
     }
 
     @ParameterizedTest
