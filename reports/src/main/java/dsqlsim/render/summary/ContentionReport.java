@@ -113,7 +113,7 @@ public final class ContentionReport {
         return result.contention() == null || result.contention().pairs().isEmpty()
                 ? Optional.empty()
                 : HotRows.of(result).stream()
-                        .limit(1)
+                        .findFirst()
                         .filter(each -> new ContentionReport(result).isNumbered(each))
                         .map(each -> new ContentionReport(result).label(each) + " is the row with the key "
                                 + each.key().getFirst() + " in the table " + each.table() + ".");
