@@ -98,14 +98,22 @@ record StateRows(List<ReviewColumn> columns, boolean oneLine) {
     }
 
     private ReportText cell(PooledState state, Optional<String> target) {
-        List<String> further = new ArrayList<>(target.stream().toList());
-        String figures = figure("p99", Figures.duration(state.latency()), state.latencyVerdict()) + ", "
-                + figure("aborts", Figures.value(state.aborts(), "share"), state.abortsVerdict());
+        List<String> further = new ArrayList<>();
+        further.add(figure("p99", Figures.duration(state.latency()), state.latencyVerdict()));
+        // A rate beside its limit has the digits of the sentences that name it.
+        boolean abortsDecide =
+                state.abortsVerdict() == state.verdict() && state.verdict() != null && state.verdict() != Verdict.MET;
+        String aborts = state.aborts() == null || abortsDecide
+                ? Figures.value(state.aborts(), "share")
+                : Figures.coarseShare(state.aborts());
+        further.add(abortsDecide ? 0 : 1, figure("aborts", aborts, state.abortsVerdict()));
         if (state.requests() == 0) {
-            figures = "no steady state";
+            further = new ArrayList<>(List.of("no steady state"));
         } else if (state.requests() < FEW_REQUESTS) {
             further.add("only " + Figures.counted(state.requests(), "request"));
         }
+        target.ifPresent(further::add);
+        String figures = further.removeFirst();
         PassStatus status = PassStatus.of(state.verdict());
         boolean marked = state.verdict() != null && state.verdict() != Verdict.MET;
         return ReviewTable.lines(

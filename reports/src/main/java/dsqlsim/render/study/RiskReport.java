@@ -31,12 +31,15 @@ import dsqlsim.report.SummaryLine;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
 import dsqlsim.text.Figures;
+import dsqlsim.vocabulary.RecoveryPhase;
+import dsqlsim.words.PhaseClause;
 import dsqlsim.words.Tone;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** The composition of a risk report: a method for each section, in the order of reading. */
@@ -149,6 +152,16 @@ public final class RiskReport {
                                             + " These verdicts can differ from those of assess and compare. Here a failure ends with its repair, the return of the failed component counts, and only the failures listed for risk occur."));
                 });
         for (ObjectiveOfDesign each : all) {
+            if (each.judged.failure() != null) {
+                notes.add(new ReportText(each.design + " has its longest "
+                        + each.judged.objective().disruption()
+                        + " outage after '" + each.judged.failure() + "'"
+                        + Optional.ofNullable(each.judged.phase())
+                                .flatMap(RecoveryPhase::of)
+                                .map(phase -> ": " + PhaseClause.of(phase, null))
+                                .orElse("")
+                        + ". To find the setting behind it, 'run' that fault."));
+            }
             RunShare share = each.judged.share();
             if (share != null && share.reason() != null) {
                 notes.add(new ReportText(each.design + " is UNKNOWN for "

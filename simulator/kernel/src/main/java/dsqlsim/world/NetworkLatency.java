@@ -7,6 +7,9 @@ public interface NetworkLatency {
     /** One-way delay between two nodes: propagation and jitter. */
     Distribution oneWay(Node from, Node to);
 
+    /** Gives the nodes of each of two regions the other's distances to the remaining regions. */
+    default void swapRegions(int one, int other) {}
+
     /** The rare extra delay that a message between regions may get. */
     Distribution tail();
 

@@ -218,8 +218,20 @@ public record RiskResult(
      * @param rpoVerdict the verdict on the RPO; omitted if the objective states no RPO
      * @param share the runs of the failure that decides the verdict; omitted if no such failure occurs
      * @param duplicates true if a transaction took effect twice in a run of the verdict; omitted otherwise
+     * @param failure the failure with the longest outage; omitted unless the RTO is missed, and up to 0.14.0
+     * @param phase the id of the longest recovery phase of that outage; omitted if it is unknown
      */
-    @JsonPropertyOrder({"objective", "rto", "rpo", "rto-verdict", "rpo-verdict", "share", "duplicates"})
+    @JsonPropertyOrder({
+        "objective",
+        "rto",
+        "rpo",
+        "rto-verdict",
+        "rpo-verdict",
+        "share",
+        "duplicates",
+        "failure",
+        "phase"
+    })
     public record JudgedObjective(
             @JsonProperty(required = true) StatedObjective objective,
             @JsonProperty(required = true) Double rto,
@@ -232,7 +244,9 @@ public record RiskResult(
             Verdict rpoVerdict,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) RunShare share,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean duplicates) {
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean duplicates,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String failure,
+            @JsonInclude(JsonInclude.Include.NON_NULL) String phase) {
         /** Returns the verdict on RTO and RPO together. */
         public Verdict verdict() {
             Verdict both = VerdictRules.worst(rtoVerdict, rpoVerdict);

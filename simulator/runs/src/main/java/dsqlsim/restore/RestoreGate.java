@@ -52,9 +52,13 @@ final class RestoreGate implements Gateway {
         return mistakes;
     }
 
-    /** Lets the first region's nodes stand for another region. Clients of the two regions then use each other's network path. */
+    /**
+     * Lets the first region's nodes stand for another region. Clients of the two regions then use each other's network path, and those of
+     * other regions get the distance to the new one.
+     */
     void moveTo(int region) {
         home = region;
+        world.swapRegions(0, region);
     }
 
     /** Refuses commits that write, until the clients move to another cluster. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.report.RunResult;
+import dsqlsim.report.SettledState;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,21 @@ class RestoreElsewhereTest {
                 Told.run(TEXT, "topology.architecture=" + architecture, "aurora.restart-time=30s", "duration=80s");
         assertThat(20 + Told.rto(result, "us-east-1", "write"))
                 .isCloseTo(Told.at(result, "clients-repointed"), within(1.0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"aurora-multi-az", "dsql-single-region"})
+    void clientsInAThirdRegionGetTheDistanceToTheRestoredCluster(String architecture) {
+        RunResult result = Told.run(
+                TEXT,
+                "topology={architecture: " + architecture + ", regions: [us-east-1, us-east-2]}",
+                "network={us-west-2 - us-east-1: 10ms, us-west-2 - us-east-2: 50ms}",
+                "workload.web.region=us-west-2",
+                "duration=80s");
+
+        SettledState.StateChange web =
+                result.faults().getFirst().findings().settled().workloads().getFirst();
+        assertThat(web.after().commitP50() - web.before().commitP50()).isCloseTo(2 * 0.04, within(0.005));
     }
 
     @ParameterizedTest

@@ -99,6 +99,7 @@ class JudgedRunsTest {
         int runs = 1 + row.share().runs();
         double share = (double) (row.share().runs() - row.share().met()) / runs;
         assertThat(row.rto()).isEqualTo(HOUR);
+        assertThat(List.of(row.failure(), row.phase())).containsExactly("part", EpisodeOutcome.FAULT);
         assertThat(risk.runs()).isEqualTo(runs);
         assertThat(60 * year(risk).minutesAway().mean())
                 .isCloseTo(share * HOUR + (1 - share) * 10 + 20, withinPercentage(1));

@@ -10,6 +10,8 @@ import dsqlsim.scenario.Scenario.LinkDelay.DelayKind;
 import dsqlsim.world.Geography;
 import dsqlsim.world.NetworkLatency;
 import dsqlsim.world.Node;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -136,6 +138,17 @@ final class LinkLatency implements NetworkLatency {
                 && from.role.equals("crossbar")
                 && to.role.equals("storage");
         return direct || lastHop;
+    }
+
+    @Override
+    public void swapRegions(int one, int other) {
+        for (int third = 0; third < regions.length; third++) {
+            if (third != one && third != other) {
+                Collections.swap(Arrays.asList(regions[third]), one, other);
+                regions[one][third] = regions[third][one];
+                regions[other][third] = regions[third][other];
+            }
+        }
     }
 
     @Override
