@@ -22,6 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scores the causes of generated outages with a {@link CauseOracle}. */
@@ -141,6 +142,28 @@ class LongestPhaseTest implements AnswerProperty {
         assertThat(Outages.parts(worst(run(text, List.of())).orElseThrow()))
                 .containsKey(redirection.contains("repoint") ? "repoint" : "dns")
                 .doesNotContainKey("rebuild");
+    }
+
+    /** The region is readmitted long before its instances start or its users have moved. */
+    @ParameterizedTest
+    @CsvSource({"none, rebuild", "us-east-2, traffic-switch"})
+    @Tag("long")
+    void usersCanWaitForTheirApplicationAfterAReadmission(String standby, String phase) throws InvalidScenario {
+        String text = """
+                dsqlsim: 1
+                duration: 70s
+                topology: {architecture: dsql-multi-region, regions: [us-east-1, us-east-2], witness: us-west-2}
+                settings:
+                  {membership.stable-time: 5s, application.start-time: 40s, route53.interval: 10s, routing.dns-ttl: 5s}
+                workload:
+                  - {name: app, arrivals: 5/s, transactions: {writes: 1}, timeout: 2s, application: {standby: %s}}
+                faults: [{id: first, at: 5s, for: 5s, region-outage: us-east-1}]
+                """.formatted(standby);
+
+        assertThat(Outages.parts(worst(run(text, List.of())).orElseThrow()))
+                .containsKey("readmit")
+                .hasEntrySatisfying(phase, each -> assertThat(each).isGreaterThan(10))
+                .doesNotContainKey("unexplained");
     }
 
     @Test

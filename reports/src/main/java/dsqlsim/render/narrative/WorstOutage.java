@@ -363,7 +363,13 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
     private double queuedSeconds() {
         Map<String, Double> parts = Outages.parts(time);
         double queued = QUEUES.stream().map(each -> each.secondsIn(parts)).reduce(0.0, Double::sum);
-        return downtime() != null && 2 * queued > parts.values().stream().reduce(0.0, Double::sum) ? queued : 0;
+        double total = parts.values().stream().reduce(0.0, Double::sum);
+        if (RecoveryPhase.FAULT.isIn(parts)) {
+            // If requests waited for the repair, the database ran only after it.
+            double end = FaultWords.begun(fault, time) + total;
+            queued = Math.min(queued, end - Objects.requireNonNullElse(fault.healed(), end));
+        }
+        return downtime() != null && 2 * queued > total ? queued : 0;
     }
 
     private String queue() {

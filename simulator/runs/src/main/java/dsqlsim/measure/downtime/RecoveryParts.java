@@ -380,6 +380,7 @@ final class RecoveryParts {
             part(FAULT, marks.healedUpTo(readmitted));
             part(READMIT, readmitted);
             explained = true;
+            application();
         } else if ((chosen != NONE || (open && stranded && marks.followsDns())) && away > marks.elected()) {
             decided(away);
             outsideStep(DETECT, away);
