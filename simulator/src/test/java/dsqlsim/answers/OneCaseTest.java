@@ -36,7 +36,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -124,7 +123,7 @@ class OneCaseTest implements AnswerProperty {
         assertThat(screen.title())
                 .containsPattern(
                         "^When links were impaired .*, the p99 transaction latency of all workloads was \\d+ ms \\(limit 60 ms\\)");
-        assertThat(screen.cause()).contains("became slower, because the mean commit took");
+        assertThat(screen.cause()).contains("Commits wait for messages on the impaired links, so the mean commit");
     }
 
     @Test
@@ -137,7 +136,7 @@ class OneCaseTest implements AnswerProperty {
                 .contains("Transactions of ohio became slower, because they went to us-east-1")
                 .doesNotContain("membership.detect");
         assertThat(screen.condition()).contains("membership.detect and the coupled", "(estimated)");
-        assertThat(isRight(text, PassCondition.breakingPoint(result).orElseThrow()))
+        assertThat(isRight(text, PassCondition.breakingPoints(result).getFirst()))
                 .isTrue();
     }
 
@@ -149,6 +148,30 @@ class OneCaseTest implements AnswerProperty {
 
         assertThat(result.expectations().getFirst().value()).isLessThan(0.2);
         assertThat(result.metrics().get("latency.commit.max")).isGreaterThan(3);
+    }
+
+    @Test
+    void theWorkloadsShowThePhaseOfAMissAndSayIfItPrecedesTheFault() throws Exception {
+        String text = PEERS
+                + "faults: [{id: lost, at: 10s, region-outage: us-west-2}]\nexpect: [latency.transaction.p99(ohio) < 10ms during lost]\n";
+        FirstScreen screen = requireOneCase(text, run(text, List.of()));
+
+        assertThat(screen.title()).contains("That limit is missed without the fault too");
+        assertThat(column(screen, "p99").getLast())
+                .endsWith(screen.deciding().figure().value());
+        assertThat(screen.cause()).contains("Each commit waits for a second region");
+    }
+
+    @Test
+    void eachFaultOfAPassHasItsCondition() throws Exception {
+        String text = PEERS + """
+                faults: [{id: leader, at: 5s, crash: {role: adjudicator-leader, shard: 0}}, {id: lost, at: 20s, region-outage: us-east-2}]
+                objectives: {infrastructure: {rto: 2s}, region: {rto: 20s}}
+                """;
+
+        assertThat(PassCondition.breakingPoints(run(text, List.of("duration=45s"))))
+                .extracting(each -> each.timer().setting())
+                .containsExactly("adjudicator.lease", "membership.detect");
     }
 
     @Test
@@ -177,13 +200,12 @@ class OneCaseTest implements AnswerProperty {
                     + UserSystem.objectives(
                             "rto: " + (long) (1000 * measured + new SplittableRandom(system.seed).nextInt(2000, 15_000))
                                     + "ms");
-            Optional<BreakingPoint> point = PassCondition.breakingPoint(run(limited, List.of("repeat=1")));
-            if (point.isPresent()) {
+            for (BreakingPoint point : PassCondition.breakingPoints(run(limited, List.of("repeat=1")))) {
                 printed++;
-                if (isRight(limited, point.get())) {
+                if (isRight(limited, point)) {
                     right++;
                 } else {
-                    System.out.println("Wrong for the system " + system.seed + ": " + point.get());
+                    System.out.println("Wrong for the system " + system.seed + ": " + point);
                 }
             }
         }

@@ -11,7 +11,7 @@ import java.util.Objects;
 /** Words a fault as the opening of a title. */
 public final class FaultClause {
     /** A longer description stands only in the line of its fault. */
-    private static final int DESCRIPTION_MAX = 50;
+    private static final int DESCRIPTION_MAX = 90;
 
     /** The kinds of fault that end by themselves, so that their length is no input. */
     private static final List<String> SELF_ENDING =

@@ -115,7 +115,7 @@ public final class VerdictDoubt {
                 // Users cannot make a part of DSQL fail.
                 boolean drillable = !result.run().architecture().startsWith("dsql");
                 return Optional.of(new MissDoubt(
-                        " The RTO misses by less than its assumed waits.",
+                        " The RTO misses by less than its assumed waits, so the real system may meet it.",
                         " Vary the assumed waits with --ranges"
                                 + (drillable ? ", or measure '" + fault.id() + "' with 'dsqlsim drill'." : ".")));
             }

@@ -249,7 +249,7 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
     private String subject() {
         Downtime downtime = downtime();
         List<String> names = new ArrayList<>();
-        if (time.workload() != null && isOfWorstRun()) {
+        if (time.workload() != null && isOfWorstRun() && isOwnFigureOfWorkload()) {
             names.add("workload " + time.workload());
         }
         if (downtime != null && downtime.transaction() != null) {
@@ -257,6 +257,17 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
         }
         return share() + Words.plural(time.operation()) + " in " + time.region()
                 + (names.isEmpty() ? "" : " (" + String.join(", ", names) + ")");
+    }
+
+    /** The outage of a region can be longer than that of each of its workloads. */
+    private boolean isOwnFigureOfWorkload() {
+        return time.seconds() == null
+                || FigureOverRuns.isRepeated(result)
+                || fault.workloadRto().stream()
+                        .filter(each -> time.workload().equals(each.workload())
+                                && each.operation().equals(time.operation()))
+                        .allMatch(each -> each.seconds() == null
+                                || Figures.duration(each.seconds()).equals(Figures.duration(time.seconds())));
     }
 
     private String share() {
@@ -465,9 +476,11 @@ public record WorstOutage(RunResult result, FaultResult fault, RecoveryTime time
                     return effect() + " from " + Figures.instant(begun) + " for at least " + Figures.duration(proven)
                             + remark(limit);
                 }
-                return effect() + " from " + Figures.instant(begun) + " until the run ended "
-                        + Figures.duration(observed) + " later"
-                        + remark(limit.isEmpty() || proven == 0 ? "" : "downtime " + value(), limit);
+                return effect() + " from " + Figures.instant(begun) + " until the run ended"
+                        + (limit.isEmpty() || proven == 0
+                                ? " " + Figures.duration(observed) + " later"
+                                : ", for " + value())
+                        + remark(limit);
             }
             return runs
                     ? (value().startsWith("not") ? "had " : "were ") + value() + " when the simulation ended"

@@ -5,9 +5,9 @@ import dsqlsim.report.SummaryLine;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Selects the lines of a summary that close the first screen of a run's page: the faults, the load and the hot rows. */
+/** Selects the lines of a summary that close the first screen of a run's page: the errors, the faults, the load and the hot rows. */
 final class OpeningLines {
-    private static final List<String> LABELS = List.of("Fault", "Action", "Load", "Hot rows");
+    private static final List<String> LABELS = List.of("Errors", "Fault", "Action", "Load", "Hot rows");
     /** More lines of one label would crowd the first screen. */
     private static final int LINES_MAX = 3;
 

@@ -101,10 +101,10 @@ public final class RunReport {
                 report.head(),
                 List.of(
                         report.answer(requirements),
-                        report.replications(),
                         new Section("cause", "Cause and findings", report.explanation()),
                         new Section("inputs", "System and load", SummaryScreen.blocks(report.summary.inputs())),
-                        new Section("other-seed", "", SummaryScreen.otherSeed(report.summary.screen())),
+                        report.replications(),
+                        report.otherSeed(),
                         EventTimeline.section(result, report.summary.timeline()),
                         StateReport.of(result),
                         report.errors(),
@@ -159,8 +159,19 @@ public final class RunReport {
         requirements.forEach(each -> blocks.add(evidence(each.unmet())));
         blocks.addAll(summary.screen().workloadBlocks());
         cause().forEach(each -> blocks.add(each.only(FULL)));
-        warnings().forEach(each -> blocks.add(each.only(FULL)));
+        if (summary.screen().otherSeed().isEmpty()) {
+            warnings().forEach(each -> blocks.add(each.only(FULL)));
+        }
         return new Section("answer", "", blocks);
+    }
+
+    /** The warnings are those of the first stated run, so they follow its label. */
+    private Section otherSeed() {
+        List<ReportText> blocks = new ArrayList<>(SummaryScreen.otherSeed(summary.screen()));
+        if (!blocks.isEmpty()) {
+            warnings().forEach(each -> blocks.add(each.only(FULL)));
+        }
+        return new Section("other-seed", "", blocks);
     }
 
     private static ReportText breakdown(WorstOutage worst) {
@@ -180,7 +191,8 @@ public final class RunReport {
     }
 
     private List<ReportText> caveats() {
-        List<ReportText> blocks = new ArrayList<>(SummaryScreen.blocks(summary.assumptions()));
+        List<ReportText> blocks = new ArrayList<>(SummaryScreen.blocks(SummaryScreen.limitsAsWritten(result, summary)));
+        blocks.addAll(SummaryScreen.blocks(summary.assumptions()));
         blocks.addAll(warnings());
         return blocks;
     }

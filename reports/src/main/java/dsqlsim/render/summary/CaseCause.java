@@ -18,6 +18,7 @@ import dsqlsim.report.Outages;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.WorstCase;
 import dsqlsim.text.Figures;
+import dsqlsim.vocabulary.MetricKind;
 import dsqlsim.vocabulary.MetricName;
 import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.words.Words;
@@ -39,6 +40,8 @@ final class CaseCause {
 
     /** The outage of another region needs its own explanation if it is shorter than this share of the longest. */
     private static final double SHORTER_OUTAGE = 0.9;
+
+    private static final double COMPARABLE_PHASE = 0.1;
 
     /** From this abort rate on, retries reach the 99th percentile. */
     private static final double NOTABLE_ABORTS = 0.01;
@@ -67,7 +70,9 @@ final class CaseCause {
                                 : " It requires that " + each.meaning() + ".")));
         chosen.stated().stream().filter(LimitRow::isUnmet).forEach(each -> sentences.addAll(of(each)));
         sentences.addAll(outage());
-        chosen.stated().stream().filter(each -> !each.isUnmet()).forEach(each -> sentences.addAll(of(each)));
+        chosen.stated().stream()
+                .filter(each -> !each.isUnmet() && each.used() > 0 && !each.is(MetricKind.LATENCY))
+                .forEach(each -> sentences.addAll(of(each)));
         chosen.workloads().mostAborts().ifPresent(_ -> sentences.addAll(aborts()));
         chosen.workloads().mostSlowed().ifPresent(each -> sentences.addAll(slowdown(each)));
         return String.join(" ", sentences);
@@ -115,7 +120,7 @@ final class CaseCause {
                         .filter(_ -> Outages.parts(time).size() > 1))
                 .ifPresent(sentences::add);
         otherRegion(outage).ifPresent(sentences::add);
-        sentences.addAll(new OutageReplays(run, outage).remedies());
+        sentences.addAll(new OutageReplays(chosen, outage).remedies());
         return sentences;
     }
 
@@ -149,17 +154,18 @@ final class CaseCause {
                         .map(phase -> Words.capitalized(Words.plural(longest.operation())) + " are down longer in "
                                 + longest.region() + " than in " + other.region() + ", because "
                                 + PhaseFigures.label(phase, longest) + " takes "
-                                + Figures.duration(Outages.parts(longest).get(phase)) + " there. In " + other.region()
-                                + ", "
-                                + (other.parts().containsKey(phase)
-                                        ? "it takes "
-                                                + Figures.duration(other.parts().get(phase))
-                                        : excess(other, longest)
-                                                .map(each -> PhaseFigures.label(each, other) + " takes "
-                                                        + Figures.duration(
-                                                                other.parts().get(each)) + " instead")
-                                                .orElse("that phase does not occur"))
-                                + "."));
+                                + Figures.duration(Outages.parts(longest).get(phase)) + " there."
+                                + instead(phase, longest, other)));
+    }
+
+    /** Returns a space and a sentence on the phase that takes its place in the shorter outage; empty if that is negligible. */
+    private static String instead(String phase, RecoveryTime longest, RecoveryTime other) {
+        return (other.parts().containsKey(phase) ? Optional.of(phase) : excess(other, longest))
+                .filter(each -> other.parts().get(each)
+                        >= COMPARABLE_PHASE * Outages.parts(longest).get(phase))
+                .map(each -> " In " + other.region() + ", " + PhaseFigures.label(each, other) + " takes only "
+                        + Figures.duration(other.parts().get(each)) + ".")
+                .orElse("");
     }
 
     /** Returns the phase by which one outage exceeds another the most. */
@@ -224,9 +230,10 @@ final class CaseCause {
                 .mostAborts()
                 .filter(CaseCause::commitsAreSlower)
                 .filter(_ -> source.isPresent())
-                .ifPresent(each -> sentences.add("Conflicts became likelier, because the mean commit took "
-                        + Figures.duration(each.after().commit().mean()) + " instead of "
-                        + Figures.duration(each.before().commit().mean()) + "."));
+                .ifPresent(each -> {
+                    sentences.add(slowerCommits());
+                    sentences.add("Slower commits overlap more often.");
+                });
         return sentences;
     }
 
@@ -266,21 +273,23 @@ final class CaseCause {
         }
         List<String> sentences = new ArrayList<>();
         slowest.ifPresent(each -> {
-            WorkloadState state = row.isAboutFaults() || each.before() == null ? each.last() : each.before();
-            List<String> change =
-                    state == each.after() && chosen.workloads().isSlowed(each) ? slowdown(each) : List.of();
-            sentences.addAll(change);
-            if (change.isEmpty()
+            boolean ofFault = row.isAboutFaults() && chosen.missedBefore(row).isEmpty() && each.after() != null;
+            WorkloadState state = ofFault || each.before() == null ? each.last() : each.before();
+            if (ofFault && each.slowdown() > 0) {
+                sentences.addAll(slowdown(each));
+            }
+            if (sentences.isEmpty()
                     && state.commit().mean() != null
                     && state.whole().mean() != null) {
-                sentences.add("The mean transaction" + of(each) + " takes "
-                        + Figures.duration(state.whole().mean()) + ", and the mean commit "
-                        + Figures.duration(state.commit().mean()) + ".");
+                sentences.add("The commit takes "
+                        + Figures.duration(state.commit().mean()) + " of the mean transaction" + of(each)
+                        + ", which takes " + Figures.duration(state.whole().mean()) + "."
+                        + (isMultiRegionDsql() ? " Each commit waits for a second region." : ""));
             }
             if (state.abortRate() != null
                     && state.abortRate() >= NOTABLE_ABORTS
                     && row.metric().name() == MetricName.LATENCY_TRANSACTION) {
-                sentences.add("Retries make the slowest ones longer, because " + CaseWorkloads.abortRate(state)
+                sentences.add("Retries make the slowest ones longer, because " + WorkloadTable.abortRate(state)
                         + " of attempts abort.");
                 sentences.addAll(aborts());
             }
@@ -288,30 +297,67 @@ final class CaseCause {
         return sentences;
     }
 
+    private boolean isMultiRegionDsql() {
+        return run.run().architecture().equals("dsql-multi-region");
+    }
+
     private String of(WorkloadChange change) {
         return run.workloads().size() > 1 ? " of " + change.workload().name() : "";
     }
 
     private List<String> slowdown(WorkloadChange change) {
-        List<String> sentences = new ArrayList<>();
         Optional<String> before = region(change, change.before());
         Optional<String> after = region(change, change.after());
         if (before.isPresent() && after.isPresent() && !before.equals(after)) {
-            sentences.add("Transactions" + of(change) + " became slower, because they went to " + after.get()
+            return List.of("Transactions" + of(change) + " became slower, because they went to " + after.get()
                     + " instead of " + before.get() + ".");
-        } else if (commitsAreSlower(change)) {
-            boolean told =
-                    chosen.workloads().mostAborts().filter(change::equals).isPresent() && !aborts().isEmpty();
-            sentences.add(
-                    told
-                            ? "That also made transactions slower."
-                            : "Transactions" + of(change) + " became slower, because the mean commit took "
-                                    + Figures.duration(change.after().commit().mean()) + " instead of "
-                                    + Figures.duration(change.before().commit().mean()) + ".");
-        } else if (change.hasMoreAborts()) {
-            sentences.add("Transactions" + of(change) + " became slower, because more of them were retried.");
         }
-        return sentences;
+        if (commitsAreSlower(change)) {
+            return List.of(slowerCommits());
+        }
+        if (change.hasMoreAborts()) {
+            return List.of("Transactions" + of(change) + " became slower, because more of them were retried.");
+        }
+        boolean delays = chosen.fault() != null
+                && List.of("impair", "slow", "disk", "clock")
+                        .contains(chosen.fault().kind());
+        return obstacle().filter(_ -> delays).map(each -> "Transactions wait for " + each + ".").stream()
+                .toList();
+    }
+
+    /** Gives the figures of the limited workload, or else of the one whose commits slowed the most, so that the sentence stands once. */
+    private String slowerCommits() {
+        List<String> scope = chosen.deciding() == null
+                ? List.of()
+                : chosen.deciding().metric().arguments();
+        WorkloadChange most = chosen.workloads().changes().stream()
+                .filter(CaseCause::commitsAreSlower)
+                .max(Comparator.comparing((WorkloadChange each) ->
+                                scope.contains(each.workload().name()))
+                        .thenComparingDouble(each -> each.after().commit().mean()
+                                / each.before().commit().mean()))
+                .orElseThrow();
+        return obstacle().map(each -> "Commits wait for " + each + ", so the").orElse("The") + " mean commit" + of(most)
+                + " took " + Figures.duration(most.after().commit().mean()) + " instead of "
+                + Figures.duration(most.before().commit().mean()) + ".";
+    }
+
+    /** Returns what the case's fault puts in the way of a request; empty if its kind does not tell. */
+    private Optional<String> obstacle() {
+        boolean alone = run.faults().stream()
+                        .filter(each -> !FaultWords.isResponse(each))
+                        .count()
+                == 1;
+        return Optional.ofNullable(
+                switch (alone && chosen.fault() != null ? chosen.fault().kind() : "") {
+                    case "impair" -> "messages on the impaired links";
+                    case "slow" -> "the slow nodes";
+                    case "disk" -> "the faulty disks";
+                    case "clock" -> "the wider error bound of the clocks";
+                    case "region-outage", "partition" ->
+                        isMultiRegionDsql() ? "a more distant region to complete their quorum" : null;
+                    default -> null;
+                });
     }
 
     /** Returns the region that served a workload for most of a period. */

@@ -1,45 +1,39 @@
 package dsqlsim.render.summary;
 
-import dsqlsim.render.document.ComposedReport.Importance;
-import dsqlsim.render.document.ComposedReport.ReportText;
-import dsqlsim.render.document.Headline;
-import dsqlsim.render.document.ReportTable;
-import dsqlsim.render.document.ReportTable.CellKind;
-import dsqlsim.render.document.TableOf;
-import dsqlsim.render.drawing.Svg;
 import dsqlsim.render.narrative.Chronology;
 import dsqlsim.render.narrative.FaultClause;
 import dsqlsim.render.narrative.FaultWords;
-import dsqlsim.render.narrative.MistakeStory;
+import dsqlsim.render.narrative.MetricWords;
+import dsqlsim.report.AbortSample;
 import dsqlsim.report.Extent;
 import dsqlsim.report.FaultResult;
-import dsqlsim.report.ObservedOutages;
 import dsqlsim.report.RunResult;
+import dsqlsim.report.RunResult.PhaseResult;
 import dsqlsim.report.WorkloadInterval;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.report.WorkloadResult.LatencyStats;
-import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.MetricKey;
-import dsqlsim.vocabulary.MetricName;
+import dsqlsim.vocabulary.MetricKind;
+import dsqlsim.vocabulary.MetricPeriod;
 import dsqlsim.vocabulary.MetricPeriod.PeriodType;
-import dsqlsim.words.Tone;
-import dsqlsim.words.Words;
-import dsqlsim.yaml.Quantity;
-import java.util.ArrayList;
+import dsqlsim.vocabulary.TimeStatistic;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Each workload of a case, before its fault and in one later state. Those figures are rows of the {@link IntervalTable}. */
+/** Each workload of a case, before its fault and in one later state. Those are the phases of the deciding limit if it did not pass, and otherwise rows of the {@link IntervalTable}. */
 final class CaseWorkloads {
     /** Fewer attempts say little about a state. */
     private static final int ATTEMPTS_MIN = 5;
+
+    /** The kinds of limited figure that the table shows. */
+    private static final List<MetricKind> OF_PHASES =
+            List.of(MetricKind.LATENCY, MetricKind.ABORTS, MetricKind.THROUGHPUT);
 
     /** An abort rate has risen notably if it has doubled, and has gained this much beyond chance. */
     private static final double ABORT_RISE = 0.02;
@@ -111,12 +105,19 @@ final class CaseWorkloads {
     private final RunResult run;
     private final @Nullable FaultResult fault;
     private final @Nullable MetricKey limited;
+    private final boolean followsPhase;
     private final List<WorkloadChange> changes;
 
     CaseWorkloads(RunResult run, @Nullable FaultResult fault, @Nullable LimitRow deciding) {
         this.run = run;
         this.fault = fault;
         this.limited = deciding == null ? null : deciding.metric();
+        this.followsPhase = deciding != null
+                && deciding.isUnmet()
+                && limited != null
+                && OF_PHASES.contains(limited.kind())
+                && deciding.isAboutFaults()
+                && phase(limited.period()).isPresent();
         Chronology chronology = new Chronology(run);
         this.changes =
                 run.workloads().stream().map(each -> change(chronology, each)).toList();
@@ -126,14 +127,94 @@ final class CaseWorkloads {
         return changes;
     }
 
+    boolean followsPhase() {
+        return followsPhase;
+    }
+
+    private Optional<PhaseResult> phase(MetricPeriod period) {
+        return run.phases().stream()
+                .filter(each -> each.name().equals(period.text()))
+                .findFirst();
+    }
+
+    private Optional<WorkloadState> state(WorkloadResult workload, MetricPeriod period) {
+        return phase(period)
+                .flatMap(phase -> phase.workloads().stream()
+                        .filter(each -> each.name().equals(workload.name()))
+                        .findFirst()
+                        .map(each -> state(
+                                MetricWords.period(run, period).strip(),
+                                phase.from(),
+                                phase.to(),
+                                each,
+                                each.latency())));
+    }
+
+    private static WorkloadState state(
+            String name, double from, double to, WorkloadResult of, Map<String, LatencyStats> latency) {
+        long attempts = of.attempts().committed() + of.attempts().aborted().total();
+        List<Double> interval = of.abortRate() == null
+                ? List.of()
+                : new AbortSample(attempts, of.abortRate(), (double) attempts).interval();
+        return new WorkloadState(
+                name,
+                from,
+                to,
+                of.abortRate(),
+                interval,
+                attempts,
+                whole(latency),
+                stats(latency, WorkloadInterval.COMMIT),
+                Objects.requireNonNullElse(of.throughput(), 0.0),
+                false);
+    }
+
+    /** Returns the lowest figure before the faults of the workloads that a limit covers; empty if one of them has none. */
+    Optional<Double> before(MetricKey key) {
+        List<Double> figures = run.workloads().stream()
+                .filter(each -> key.arguments().isEmpty()
+                        || key.arguments().equals(List.of(each.name()))
+                        || key.arguments().equals(List.of(each.region())))
+                .map(each -> state(each, MetricPeriod.BEFORE)
+                        .map(state -> figure(state, key))
+                        .orElse(null))
+                .toList();
+        return figures.stream().anyMatch(Objects::isNull)
+                ? Optional.empty()
+                : figures.stream().min(Double::compare);
+    }
+
+    private static @Nullable Double figure(WorkloadState state, MetricKey key) {
+        return switch (key.name()) {
+            case ABORT_RATE -> state.abortRate;
+            case LATENCY_COMMIT -> of(state.commit, key.statistic());
+            case LATENCY_TRANSACTION -> of(state.whole, key.statistic());
+            default -> null;
+        };
+    }
+
+    static @Nullable Double of(LatencyStats times, TimeStatistic statistic) {
+        return switch (statistic) {
+            case P50 -> times.p50();
+            case P90 -> times.p90();
+            case P99 -> times.p99();
+            case P99_9 -> times.p999();
+            case MEAN -> times.mean();
+            case MAX -> times.max();
+        };
+    }
+
     Optional<WorkloadChange> mostAborts() {
         return changes.stream()
                 .filter(WorkloadChange::hasMoreAborts)
                 .max(Comparator.comparingDouble(each -> each.after.abortRate - each.before.abortRate));
     }
 
+    /** A phase with an outage has the waits of that outage in its mean, so it shows no lasting slowdown. */
     Optional<WorkloadChange> mostSlowed() {
-        return changes.stream().filter(this::isSlowed).max(Comparator.comparingDouble(WorkloadChange::slowdown));
+        return followsPhase && hasOutage()
+                ? Optional.empty()
+                : changes.stream().filter(this::isSlowed).max(Comparator.comparingDouble(WorkloadChange::slowdown));
     }
 
     /** A load that fails by itself becomes slower without any fault. */
@@ -147,32 +228,23 @@ final class CaseWorkloads {
                         && Math.min(of.before.whole.count(), of.after.whole.count()) >= TRANSACTIONS_MIN);
     }
 
-    private boolean hasOutage() {
+    boolean hasOutage() {
         return run.faults().stream().anyMatch(each -> !each.downtime().equals(Extent.of(0, true)));
     }
 
     private WorkloadChange change(Chronology chronology, WorkloadResult workload) {
+        if (followsPhase) {
+            return new WorkloadChange(
+                    workload,
+                    state(workload, MetricPeriod.BEFORE).orElse(null),
+                    state(workload, limited.period()).orElse(null));
+        }
         List<StateRow> rows = StateRow.of(chronology, workload);
         if (fault == null || rows.isEmpty()) {
             Map<String, LatencyStats> latency =
                     rows.size() == 1 ? rows.getFirst().interval().latency() : workload.latency();
-            long attempts = workload.attempts().committed()
-                    + workload.attempts().aborted().total();
-            Double aborts = rows.size() == 1 ? rows.getFirst().interval().abortRate() : workload.abortRate();
             return new WorkloadChange(
-                    workload,
-                    new WorkloadState(
-                            "",
-                            run.run().warmup(),
-                            run.run().simulated(),
-                            aborts,
-                            List.of(),
-                            attempts,
-                            whole(latency),
-                            stats(latency, WorkloadInterval.COMMIT),
-                            Objects.requireNonNullElse(workload.throughput(), 0.0),
-                            false),
-                    null);
+                    workload, state("", run.run().warmup(), run.run().simulated(), workload, latency), null);
         }
         double first = run.faults().stream().mapToDouble(FaultResult::at).min().orElseThrow();
         return new WorkloadChange(
@@ -242,181 +314,5 @@ final class CaseWorkloads {
 
     private static LatencyStats stats(Map<String, LatencyStats> latency, String key) {
         return latency.getOrDefault(key, LatencyStats.NONE);
-    }
-
-    /** Returns the table. If it is too wide for a terminal, its two halves follow for that format. */
-    List<ReportTable> tables() {
-        if (changes.isEmpty()) {
-            return List.of();
-        }
-        ReportTable all = states(counts(names())).table("Workloads");
-        return IntervalTable.fits(all)
-                ? List.of(all)
-                : List.of(
-                        all.only(Importance.DETAIL),
-                        counts(names()).table("Requests").only(Importance.BRIEF),
-                        states(names()).table("States").only(Importance.BRIEF));
-    }
-
-    private TableOf<WorkloadChange> names() {
-        return new TableOf<>(changes).name("Workload", each -> each.workload.name());
-    }
-
-    private TableOf<WorkloadChange> counts(TableOf<WorkloadChange> table) {
-        if (fault != null && fault.noEffect() == null && !fault.workloadRto().isEmpty()) {
-            table.figure(
-                    "Downtime", each -> WorkloadFigures.downtime(each.workload, List.of(ObservedOutages.of(fault))));
-        }
-        table.figure(
-                "Failed",
-                each -> Figures.count(each.workload.transactions().gaveUp()) + " of "
-                        + Figures.count(each.workload.transactions().offered()));
-        if (run.faults().stream().noneMatch(MistakeStory::servesWrongData)
-                && changes.stream().anyMatch(each -> late(each) > 0)) {
-            table.count("Late", CaseWorkloads::late);
-        }
-        if (RunFigures.hasBacklog(run)) {
-            table.count("Unfinished", each -> each.workload.transactions().open());
-        }
-        return table;
-    }
-
-    private static long late(WorkloadChange of) {
-        return Objects.requireNonNullElse(of.workload.transactions().late(), 0L);
-    }
-
-    private TableOf<WorkloadChange> states(TableOf<WorkloadChange> table) {
-        if (fault == null
-                || fault.kind().equals("load")
-                || changes.stream().anyMatch(each -> each.after != null && each.after.degraded)
-                || (limited != null && limited.name() == MetricName.THROUGHPUT)) {
-            addChange(table, "Served", state -> Figures.rate(state.served));
-        }
-        addChange(table, "Abort rate", CaseWorkloads::abortRate);
-        String operation = operation();
-        addChange(table, Words.capitalized(operation + "mean"), state -> Figures.duration(state.whole.mean()));
-        if (limited != null && limited.name() == MetricName.LATENCY_COMMIT) {
-            addChange(table, "Commit p99", state -> Figures.duration(state.commit.p99()));
-        } else {
-            addChange(
-                    table,
-                    operation.isEmpty() ? "p99" : Words.capitalized(operation + "p99"),
-                    state -> Figures.duration(state.whole.p99()));
-        }
-        return laterNames().size() > 1
-                ? table.name("Later state", each -> each.after == null ? "no service" : each.after.name)
-                : table;
-    }
-
-    private void addChange(TableOf<WorkloadChange> table, String title, Function<WorkloadState, String> figure) {
-        table.column(CellKind.FIGURE, title, each -> {
-            String text = arrow(each, figure);
-            return ReportText.drawn(text, Svg.escaped(text.replace("->", "\u2192")));
-        });
-    }
-
-    Optional<Headline> highestAbortRate() {
-        return changes.stream()
-                .filter(each -> each.last() != null && each.last().abortRate != null)
-                .max(Comparator.comparingDouble(each -> each.last().abortRate))
-                .map(each -> new Headline(
-                        "Abort rate",
-                        "abort-rate",
-                        arrow(each, CaseWorkloads::abortRate),
-                        LimitRows.joined(
-                                changes.size() > 1 ? each.workload.name() : "",
-                                each.after == null ? "" : "before -> " + each.after.name),
-                        Tone.PLAIN));
-    }
-
-    static String abortRate(WorkloadState state) {
-        return state.abortRate == null ? Figures.NONE : Figures.share(state.abortRate, state.attempts);
-    }
-
-    /** Returns the operation of all latencies, with a space; empty if the workloads differ in it. */
-    private String operation() {
-        List<String> all = run.workloads().stream()
-                .map(CaseWorkloads::operation)
-                .distinct()
-                .toList();
-        return all.size() == 1 && !all.getFirst().isEmpty() ? all.getFirst() + " " : "";
-    }
-
-    static String operation(WorkloadResult workload) {
-        Predicate<String> has = key ->
-                workload.intervals().stream().anyMatch(each -> each.latency().containsKey(key));
-        return has.test(WorkloadInterval.WRITE) ? "write" : has.test(WorkloadInterval.READ) ? "read" : "";
-    }
-
-    private List<String> laterNames() {
-        return changes.stream()
-                .map(each -> each.after == null ? "" : each.after.name)
-                .distinct()
-                .toList();
-    }
-
-    private boolean hasLaterState() {
-        return changes.stream().anyMatch(each -> each.after != null);
-    }
-
-    /** Two figures in one unit name it once. */
-    private String arrow(WorkloadChange of, Function<WorkloadState, String> figure) {
-        String before = of.before == null ? Figures.NONE : figure.apply(of.before);
-        String after = of.after == null ? Figures.NONE : figure.apply(of.after);
-        if (!hasLaterState() || before.equals(after)) {
-            return before;
-        }
-        String unit = after.replaceFirst("^[0-9.,]+", "");
-        boolean sameUnit =
-                !after.equals(unit) && before.replaceFirst("^[0-9.,]+", "").equals(unit);
-        return (sameUnit ? before.substring(0, before.length() - unit.length()) : before) + " -> " + after;
-    }
-
-    private String margin() {
-        return Optional.ofNullable(fault)
-                .map(FaultResult::objective)
-                .map(each -> each.within())
-                .or(() -> run.assumptions().stream()
-                        .filter(each -> each.id().equals("measure.served-within"))
-                        .flatMap(
-                                each -> Quantity.duration(each.value()).stream().mapToObj(nanos -> nanos / 1e9))
-                        .findFirst())
-                .map(each -> "over " + Figures.duration(each))
-                .orElse("much");
-    }
-
-    String legend() {
-        List<String> sentences = new ArrayList<>();
-        long faults = run.faults().stream()
-                .filter(each -> !FaultWords.isResponse(each))
-                .count();
-        String before = faults > 1 ? "before the faults" : "before the fault";
-        if (hasLaterState()) {
-            sentences.add("Arrows: " + before + " -> "
-                    + (laterNames().size() > 1
-                            ? "the later state"
-                            : laterNames().getFirst()) + ".");
-        } else if (fault != null
-                && changes.stream().anyMatch(each -> !each.workload.intervals().isEmpty())) {
-            sentences.add("Aborts and latency are those " + before + ", because no steady service followed.");
-        }
-        if (faults > 1 && fault != null) {
-            sentences.add("The downtime is that of '" + fault.id() + "'.");
-        }
-        if (!changes.isEmpty()) {
-            sentences.add("Latency covers whole transactions that succeeded, with retries"
-                    + (operation().isEmpty() && run.workloads().size() > 1
-                            ? ": writes, unless a workload only reads."
-                            : "."));
-        }
-        if (changes.stream().anyMatch(each -> late(each) > 0)
-                && run.faults().stream().noneMatch(MistakeStory::servesWrongData)) {
-            sentences.add("A late request took " + margin() + " longer than usual"
-                    + RunFigures.slowest(run)
-                            .filter(_ -> hasOutage())
-                            .map(each -> "; " + each)
-                            .orElse("") + ".");
-        }
-        return String.join(" ", sentences);
     }
 }

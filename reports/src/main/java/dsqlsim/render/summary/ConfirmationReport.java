@@ -6,6 +6,8 @@ import dsqlsim.report.Confirmation.ConfirmedLimit;
 import dsqlsim.report.Confirmation.WorstSeed;
 import dsqlsim.report.ConfirmationText;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.LimitCase;
+import dsqlsim.report.LimitResult;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.StatedLimit;
@@ -93,8 +95,26 @@ public record ConfirmationReport(RunResult result) {
         return confirmation()
                 .flatMap(all -> all.of(limit).map(each -> ConfirmationText.seeds(each, all.required())))
                 .filter(each -> !each.isEmpty())
+                .or(() -> statedRuns(limit))
                 .orElseGet(
                         () -> key != null && FigureOverRuns.isRepeated(result) ? rangeOfRuns(key) : unconfirmed(limit));
+    }
+
+    /** Every stated run must pass, so no share of misses is tolerated. */
+    private Optional<String> statedRuns(StatedLimit limit) {
+        LimitResult stated = result.limits().stream()
+                .filter(each -> each.limit().equals(limit))
+                .findFirst()
+                .orElse(null);
+        return result.cases().stream()
+                .filter(each -> each.limit().equals(limit) && each.stated() != null)
+                .map(LimitCase::stated)
+                .filter(each -> each.runs() == result.replications().count() && each.least() != null)
+                .findFirst()
+                .map(each -> stated.certain()
+                        ? ""
+                        : ConfirmationText.range(each.least(), each.most(), stated.unit(), each.runs())
+                                + ConfirmationText.misses(each.missed()));
     }
 
     /** Returns the range of a figure over the stated runs; empty for one run, and if the result has no such distribution. */

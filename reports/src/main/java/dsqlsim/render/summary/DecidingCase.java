@@ -26,6 +26,8 @@ record DecidingCase(
     /** A title states at most this many limits that did not pass. */
     private static final int UNMET_MAX = 3;
 
+    private static final int QUESTIONS_MAX = 2;
+
     /** A title also states a passing limit that did not decide, if its figure uses this share of it. */
     private static final double NOTABLE_USE = 0.25;
 
@@ -41,7 +43,7 @@ record DecidingCase(
         return result.shownRun();
     }
 
-    /** Returns the limits that a title states, the deciding one first: those that did not pass, or else the harm with the least room. */
+    /** Returns the limits that a title states, the deciding one first: those that did not pass, or else the tightest ones on other harm than downtime. */
     List<LimitRow> stated() {
         List<LimitRow> ranked = limits.stream()
                 .filter(each -> each.limit() != null && each.ownStatus())
@@ -53,13 +55,35 @@ record DecidingCase(
                     .limit(UNMET_MAX)
                     .toList();
         }
-        return ranked.stream()
-                .filter(each -> each.used() > 0 && !each.is(MetricKind.DOWNTIME))
-                .filter(each -> each == deciding || each.used() >= NOTABLE_USE)
+        List<LimitRow> others = ranked.stream()
+                .filter(each -> each.limitsHarm() && !each.is(MetricKind.DOWNTIME) && !each.is(MetricKind.SAFETY))
+                .filter(each -> each.used() > 0 || !each.is(MetricKind.DATA_LOSS))
+                .toList();
+        // The one or two expectations of a scenario are its question, however much room they have.
+        if (run().expectations().size() <= QUESTIONS_MAX) {
+            return others.stream()
+                    .filter(each -> !each.is(MetricKind.DATA_LOSS) || isNotable(each))
+                    .toList();
+        }
+        return others.stream()
+                .filter(this::isNotable)
                 .filter(each ->
                         fault == null || (each.isAboutFaults() && (each.fault() == null || each.fault() == fault)))
                 .limit(1)
                 .toList();
+    }
+
+    private boolean isNotable(LimitRow row) {
+        return row.used() > 0 && (row == deciding || row.used() >= NOTABLE_USE);
+    }
+
+    /** Returns the figure before the faults, if it is beyond the bound of a missed limit on the time after them. */
+    Optional<Double> missedBefore(LimitRow row) {
+        return row.isMissed() && row.limitsHarm() && row.isAboutFaults() && fault != null
+                ? workloads
+                        .before(row.metric())
+                        .filter(each -> each > row.limit().bound())
+                : Optional.empty();
     }
 
     /** Returns the limit on a fault's downtime that has the least room, among those that judge all of it. */
@@ -71,6 +95,14 @@ record DecidingCase(
                         || (each.value() != null
                                 && each.value() == of.downtime().seconds()))
                 .max(LimitRow.RANK.thenComparingDouble(each -> -each.limit().bound()));
+    }
+
+    /** Returns true if a shorter outage would help the verdict. */
+    boolean needsShorterOutage() {
+        return limits.stream().noneMatch(each -> each.limit() != null)
+                || limits.stream()
+                        .anyMatch(each ->
+                                each.isUnmet() && (each.is(MetricKind.DOWNTIME) || each.is(MetricKind.AVAILABILITY)));
     }
 
     /** Returns the outage that the cause explains: that of the case's fault, or else the longest of the run. */

@@ -51,7 +51,7 @@ public final class ExpectationFigure {
     /** Returns what the run found beside the figure, and what the figure covers. */
     static String remarks(RunResult run, ExpectationResult of, @Nullable MetricKey key) {
         String finding = "";
-        if (of.found() != null && !of.found().equals(value(of))) {
+        if (of.found() != null && !of.found().equals(value(of)) && !RunCaveats.isNamed(run, of.found())) {
             String start = value(of) + ", ";
             finding = found(of).startsWith(start) ? found(of).substring(start.length()) : found(of);
         }

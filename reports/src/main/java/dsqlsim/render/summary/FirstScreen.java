@@ -56,8 +56,12 @@ public record FirstScreen(
         String otherSeed) {
 
     public static FirstScreen of(RunResult result, List<Requirement> requirements) {
-        DecidingCase chosen = DecidingCase.of(result, requirements);
-        CaseWorkloads workloads = chosen.workloads();
+        return of(DecidingCase.of(result, requirements));
+    }
+
+    static FirstScreen of(DecidingCase chosen) {
+        RunResult result = chosen.result();
+        WorkloadTable workloads = new WorkloadTable(chosen);
         return new FirstScreen(
                 chosen.run(),
                 chosen.deciding(),

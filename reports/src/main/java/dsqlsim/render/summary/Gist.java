@@ -246,7 +246,18 @@ public final class Gist {
         FaultResult fault = !row.isAboutFaults()
                 ? null
                 : row.fault() != null ? row.fault() : run.faults().size() == 1 ? chosen.fault() : null;
-        return new HeadlinePart(Harm.LIMITED_FIGURE, fault, clause, row, "");
+        return new HeadlinePart(Harm.LIMITED_FIGURE, fault, clause, row, withoutFault(chosen, row));
+    }
+
+    /** A fault must not take the blame for a limit that normal operation misses too. */
+    private static String withoutFault(DecidingCase chosen, LimitRow row) {
+        return chosen.missedBefore(row)
+                .map(each -> "That limit is missed without the fault too: before it, the figure was "
+                        + (chosen.run().workloads().size() > 1
+                                        && row.metric().arguments().isEmpty()
+                                ? "at least "
+                                : "") + Figures.value(each, row.limit().unit()) + ".")
+                .orElse("");
     }
 
     /** States the largest notable rise of an abort rate, and of a latency. */
@@ -259,8 +270,8 @@ public final class Gist {
                         Harm.RISE,
                         chosen.fault(),
                         "the abort rate" + (several ? " of " + each.workload().name() : "") + " rose from "
-                                + CaseWorkloads.abortRate(each.before()) + " to "
-                                + CaseWorkloads.abortRate(each.after()),
+                                + WorkloadTable.abortRate(each.before()) + " to "
+                                + WorkloadTable.abortRate(each.after()),
                         null,
                         "")));
         chosen.workloads()
@@ -268,7 +279,10 @@ public final class Gist {
                 .ifPresent(each -> parts.add(new HeadlinePart(
                         Harm.RISE,
                         chosen.fault(),
-                        "the mean " + CaseWorkloads.operation(each.workload())
+                        "the mean "
+                                + (chosen.workloads().followsPhase()
+                                        ? "transaction"
+                                        : WorkloadTable.operation(each.workload()))
                                 + (several ? " of " + each.workload().name() : "") + " took "
                                 + Figures.duration(each.after().whole().mean()) + " instead of "
                                 + Figures.duration(each.before().whole().mean()),
@@ -343,7 +357,7 @@ public final class Gist {
                                 && Figures.duration(each.value()).equals(Figures.duration(outage.seconds())))
                 .orElse(null);
         String repair = PassCondition.waitsForRepair(judged) && outage.isTotal() && (limit == null || limit.isUnmet())
-                ? " The outage lasted until the repair."
+                ? " Service did not return before the fault ended."
                 : "";
         return new HeadlinePart(
                 Harm.ofOutage(outage.isTotal()),

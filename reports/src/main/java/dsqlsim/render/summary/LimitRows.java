@@ -154,14 +154,28 @@ public final class LimitRows {
         DataLoss loss = DataLoss.of(run, faults);
         // An RPO objective judges the data at risk, so that is the figure of its row.
         Headline judged = rto || loss.exposure() == null
-                ? figure
+                ? noting(figure, whyUnverified(limit.get(), figure, fault))
                 : new Headline(
                         figure.label(),
                         figure.definition(),
                         Extent.of(loss.exposure().seconds(), !loss.grows()).text(),
-                        "at risk; " + loss.counts() + " in this run",
+                        joined("at risk", loss.counts() + " in this run", whyUnverified(limit.get(), figure, fault)),
                         figure.tone());
         return row(judged, figure.objective(), limit.get(), fault, value, run.verdictOn(own));
+    }
+
+    /** Returns the reason why one half of an objective is not verified, unless the title has it. */
+    private String whyUnverified(LimitResult half, Headline figure, FaultResult fault) {
+        String growth = half.limit().kind() == LimitForm.RPO
+                ? fault.findings().questions().whyLossCanGrow()
+                : null;
+        String reason = growth == null ? fault.findings().whyUnverifiedBriefly() : growth;
+        return half.verdict() != Verdict.UNKNOWN
+                        || reason == null
+                        || figure.value().equals("unknown")
+                        || RunCaveats.isNamed(result, reason)
+                ? ""
+                : "but " + reason;
     }
 
     /** A result up to 0.14.0 lists no limits, and another seed can have an operation that the first has not. */

@@ -5,7 +5,6 @@ import dsqlsim.render.narrative.FaultWords;
 import dsqlsim.render.narrative.WorstOutage;
 import dsqlsim.report.OutageEvidence.DecidingWait;
 import dsqlsim.report.ReplayedOutage;
-import dsqlsim.report.RunResult;
 import dsqlsim.report.WorstCase;
 import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.RecoveryPhase;
@@ -16,20 +15,21 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Words the replays that tested the cause of an outage. Those that a user can apply are remedies, and the others are details. */
-record OutageReplays(RunResult run, WorstOutage outage) {
-    /** The keys that stand for a setting of a real system: those of the remedies, and those of PostgreSQL itself. */
+/** Words the replays that tested the cause of an outage. Those that a user can apply, and that help the verdict, are remedies, and the others are details. */
+record OutageReplays(DecidingCase chosen, WorstOutage outage) {
+    /** The keys that stand for a setting of a real system: those of the remedies, and the keepalive of PostgreSQL. */
     private static final Pattern REAL_SETTINGS =
             Pattern.compile(FactFile.resource("dsqlsim/ledger/real-settings.yaml").entries().stream()
                     .map(each -> each.text("keys"))
-                    .collect(Collectors.joining(
-                            "|", "(workload[.][^.]+[.])?(", "|engine.keepalive|self-managed[.].*)")));
+                    .collect(Collectors.joining("|", "(workload[.][^.]+[.])?(", "|engine.keepalive)")));
 
     List<String> remedies() {
-        List<String> sentences = new ArrayList<>(
-                shown().stream().filter(this::isRemedy).map(this::sentence).toList());
+        List<String> sentences = new ArrayList<>(shown().stream()
+                .filter(this::isRemedy)
+                .map(each -> sentence(each) + verdict(each))
+                .toList());
         DecidingWait wait = OutageCause.waitOf(outage.time());
-        if (wait != null && wait.activeLeaders() != null) {
+        if (wait != null && wait.activeLeaders() != null && chosen.needsShorterOutage()) {
             sentences.add(
                     "The model puts leaders in a region without clients. With all leaders in the active one, as the DSQL paper places them ("
                             + values(wait.activeLeaders()) + ")" + outcome(wait.activeLeaders()));
@@ -45,7 +45,8 @@ record OutageReplays(RunResult run, WorstOutage outage) {
     }
 
     private boolean isRemedy(ReplayedOutage replay) {
-        return !replay.open()
+        return chosen.needsShorterOutage()
+                && !replay.open()
                 && replay.seconds() < WorstCase.outage(outage.time())
                 && replay.set().keySet().stream().allMatch(REAL_SETTINGS.asMatchPredicate());
     }
@@ -68,6 +69,15 @@ record OutageReplays(RunResult run, WorstOutage outage) {
         return "With " + values(replay) + outcome(replay);
     }
 
+    private String verdict(ReplayedOutage replay) {
+        return chosen.downtimeLimit(outage.fault())
+                .filter(LimitRow::isMissed)
+                .map(each -> replay.seconds() < each.limit().bound()
+                        ? " That is within the limit."
+                        : " That still misses the limit.")
+                .orElse("");
+    }
+
     private static String values(ReplayedOutage replay) {
         return Words.listed(replay.set().entrySet().stream()
                 .map(each -> each.getKey() + " = " + each.getValue())
@@ -75,7 +85,7 @@ record OutageReplays(RunResult run, WorstOutage outage) {
     }
 
     private String outcome(ReplayedOutage replay) {
-        boolean several = run.faults().stream()
+        boolean several = chosen.run().faults().stream()
                         .filter(each -> !FaultWords.isResponse(each))
                         .count()
                 > 1;

@@ -19,18 +19,24 @@ import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.yaml.Quantity;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** States what a passing limit on downtime depends on: the end of its fault, or the value of a timer that is not published. */
 public final class PassCondition {
     /** An outage that ends within this share of its fault's length before the repair has waited for it. */
     private static final double NEAR_REPAIR = 0.1;
+
+    private static final int FAULTS_MAX = 2;
+
+    /** A timer that may be this much longer has no margin to speak of. */
+    private static final double NO_MARGIN = 1.1;
 
     /**
      * The estimated value of an assumed timer from which a limit is missed.
@@ -48,16 +54,17 @@ public final class PassCondition {
         this.run = chosen.run();
     }
 
-    /** Returns the breaking point that the first screen of a result prints. */
-    public static Optional<BreakingPoint> breakingPoint(RunResult result) {
-        return new PassCondition(DecidingCase.of(result, List.of())).breakingPoint();
+    /** Returns the breaking points that the first screen of a result prints. */
+    public static List<BreakingPoint> breakingPoints(RunResult result) {
+        return new PassCondition(DecidingCase.of(result, List.of())).breakingPoints();
     }
 
     String text() {
-        List<String> sentences = new ArrayList<>();
-        passes().forEach(each -> repair(each).ifPresent(sentences::add));
-        breakingPoint().ifPresent(each -> sentences.add(sentence(each)));
-        return String.join(" ", sentences.stream().distinct().limit(2).toList());
+        return Stream.concat(
+                        passes().stream().flatMap(each -> repair(each).stream()).limit(FAULTS_MAX),
+                        breakingPoints().stream().map(this::sentence))
+                .distinct()
+                .collect(Collectors.joining(" "));
     }
 
     /** Returns the tightest limit on the downtime of each fault, if the result passes. */
@@ -95,7 +102,7 @@ public final class PassCondition {
         }
         double length = fault.healed() - fault.at();
         return Optional.of(subject(fault) + " passes only because the fault ends after " + Figures.duration(length)
-                + ": the outage lasted until that repair.");
+                + ": service does not return before that.");
     }
 
     /** Returns true if an outage ended with its fault, and spent most of the fault in phases that only a repair ends. */
@@ -124,18 +131,23 @@ public final class PassCondition {
                 .sum();
     }
 
-    /** Returns the breaking point that lies nearest to its timer's value, if the timer's plausible range reaches it. */
-    private Optional<BreakingPoint> breakingPoint() {
+    /** Returns for each fault the point that lies nearest to its timer's value, if the timer's plausible range reaches it. */
+    private List<BreakingPoint> breakingPoints() {
+        Comparator<BreakingPoint> byMargin = Comparator.comparingDouble(each -> each.seconds / each.assumedSeconds);
         return passes().stream()
                 .flatMap(row -> AssumedWaits.of(run, row.fault()).waits().stream()
-                        .flatMap(wait -> breakingPoint(row, wait).stream()))
-                .min(Comparator.comparingDouble(each -> each.seconds / each.assumedSeconds));
+                        .flatMap(wait -> breakingPoint(row, wait).stream())
+                        .min(byMargin)
+                        .stream())
+                .sorted(byMargin)
+                .limit(FAULTS_MAX)
+                .toList();
     }
 
     private Optional<BreakingPoint> breakingPoint(LimitRow row, ParameterWait wait) {
         FaultResult fault = row.fault();
         AwaitedTimer timer = RecoverySteps.of(run).timer(wait.setting()).orElse(null);
-        if (timer == null || timer.high() == null || wait.seconds() == 0 || waitsForRepair(fault)) {
+        if (timer == null || timer.high() == null || wait.seconds() == 0) {
             return Optional.empty();
         }
         double room = Math.max(0, room(row));
@@ -149,10 +161,11 @@ public final class PassCondition {
         double assumed = Objects.requireNonNullElse(seconds(timer.value()), wait.seconds());
         double point = assumed + wait.slack() + Math.max(0, room);
         // A fault that ends sooner than the timer is repaired before the limit is reached.
-        boolean repairedFirst = fault.healed() != null
+        boolean repairedFirst = !waitsForRepair(fault)
+                && fault.healed() != null
                 && FaultClause.lasts(fault)
                 && fault.healed() - fault.at() < Math.min(point, row.limit().bound());
-        return point >= timer.high() || repairedFirst || contradicts(row, wait.setting(), point)
+        return rounded(point) >= timer.high() || repairedFirst || contradicts(row, wait.setting(), point)
                 ? Optional.empty()
                 : Optional.of(new BreakingPoint(timer, point, assumed, fault.id()));
     }
@@ -178,6 +191,10 @@ public final class PassCondition {
         return nanos.isPresent() ? (Double) (nanos.getAsLong() / 1e9) : null;
     }
 
+    private static double rounded(double seconds) {
+        return Figures.rounded(BigDecimal.valueOf(seconds), 2).doubleValue();
+    }
+
     private String sentence(BreakingPoint point) {
         AwaitedTimer timer = point.timer;
         FaultResult fault = run.faults().stream()
@@ -189,11 +206,12 @@ public final class PassCondition {
         String value = seconds(timer.value()) == null
                 ? "it took " + Figures.duration(point.assumedSeconds) + " here"
                 : Figures.duration(point.assumedSeconds) + " is assumed";
-        double rounded = Figures.rounded(BigDecimal.valueOf(point.seconds), 2).doubleValue();
+        String limit = point.seconds < NO_MARGIN * point.assumedSeconds
+                ? " only slightly longer"
+                : " above about " + Figures.duration(rounded(point.seconds));
         return measured.orElse(subject(fault) + " would miss its limit if " + timer.setting()
                         + (timer.coupled() == null ? " were" : " and the coupled " + timer.coupled() + " were")
-                        + " above about "
-                        + Figures.duration(rounded) + " (estimated).")
+                        + limit + " (estimated).")
                 + " That time is not published: " + value + ", and " + timer.plausible() + " is plausible.";
     }
 }

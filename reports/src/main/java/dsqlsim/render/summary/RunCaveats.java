@@ -54,6 +54,11 @@ final class RunCaveats {
         return brief;
     }
 
+    /** Returns true if a text quotes a doubt that the headline names. */
+    static boolean isNamed(RunResult result, String text) {
+        return namedDoubts(result).stream().anyMatch(each -> text.contains(each.reason()));
+    }
+
     private static String doubt(RunResult result) {
         List<String> texts = namedDoubts(result).stream().map(RunDoubt::text).toList();
         return texts.isEmpty() ? "" : " This is no PASS: " + String.join(" Also, ", texts);
@@ -97,7 +102,9 @@ final class RunCaveats {
                         + ", and leave time to recover in 'duration'.";
             }
         }
-        return down ? " For a verdict, raise 'duration'." : "";
+        boolean named =
+                namedDoubts(result).stream().anyMatch(each -> each.step().contains("'duration'"));
+        return down && !named ? " For a verdict, raise 'duration'." : "";
     }
 
     /** Returns the recorded reasons for unknown verdicts, of the first run and of the first unknown one. */

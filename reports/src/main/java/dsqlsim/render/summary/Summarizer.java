@@ -91,7 +91,8 @@ public final class Summarizer {
     public Summary summary(List<Requirement> requirements) {
         Ruling ruling = Rulings.of(result, requirements);
         List<TimelineLine> timeline = EventTimeline.of(result);
-        FirstScreen screen = FirstScreen.of(result, requirements);
+        DecidingCase chosen = DecidingCase.of(result, requirements);
+        FirstScreen screen = FirstScreen.of(chosen);
         Summarizer shown = new Summarizer(result.shownRun());
         return new Summary(
                 ruling.status(),
@@ -105,7 +106,7 @@ public final class Summarizer {
                 timeline,
                 shown.findings(AssumedParameters.range(result)),
                 assumed(timeline),
-                further(screen),
+                further(chosen, screen),
                 result.warnings().stream()
                         .filter(each -> !isAssumption(each) && !VerdictReasons.replaces(result, each))
                         .filter(each -> RunCaveats.namedDoubts(result).stream()
@@ -114,10 +115,10 @@ public final class Summarizer {
     }
 
     /** Returns the replays of settings that no user can change, and the commands that test more. */
-    private String further(FirstScreen screen) {
+    private String further(DecidingCase chosen, FirstScreen screen) {
         List<String> sentences = new ArrayList<>();
         Optional.ofNullable(screen.outage()).ifPresent(outage -> {
-            sentences.addAll(new OutageReplays(result.shownRun(), outage).details());
+            sentences.addAll(new OutageReplays(chosen, outage).details());
             if (outage.cause().isPresent() && outage.causes().stream().anyMatch(WorstOutage::missesRto)) {
                 sentences.add("To test remedies, run 'dsqlsim assess'.");
             }

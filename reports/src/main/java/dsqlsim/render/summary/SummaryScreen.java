@@ -13,6 +13,7 @@ import dsqlsim.report.SummaryLine;
 import dsqlsim.words.Tone;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Lays out a summary for the terminal. It leaves out only the end of a long list of stated keys. */
 public final class SummaryScreen {
@@ -36,7 +37,8 @@ public final class SummaryScreen {
 
     public ComposedReport compose(List<ReportBlock> strip, Section replications, Section footer) {
         FirstScreen screen = summary.screen();
-        List<SummaryLine> caveats = new ArrayList<>(summary.assumptions());
+        List<SummaryLine> caveats = new ArrayList<>(limitsAsWritten(result, summary));
+        caveats.addAll(summary.assumptions());
         summary.warnings().forEach(each -> caveats.add(new SummaryLine(TerminalReport.WARNING, each)));
         PassStatus status = summary.status();
         return new ComposedReport(
@@ -74,10 +76,24 @@ public final class SummaryScreen {
         return screen.otherSeed().isEmpty() ? List.of() : List.of(new ReportText(Tone.UNSURE, screen.otherSeed()));
     }
 
-    /** Returns the reasons for a verdict without those that the title and the table of limits state. */
+    /** Returns the reasons for a verdict that neither the title nor the table of limits states. */
     public static List<String> reasons(RunResult result, Summary summary) {
-        List<String> reasons = new ArrayList<>(summary.reasons());
-        reasons.removeAll(VerdictReasons.onFirstScreen(result));
-        return reasons;
+        List<String> own = VerdictReasons.besideLimits(result);
+        List<String> ofRuns = VerdictReasons.of(result).stream()
+                .map(each -> RunCaveats.withoutNamedDoubt(result, each))
+                .toList();
+        // The others are requirements of the command line.
+        return Stream.concat(own.stream(), summary.reasons().stream().filter(each -> !ofRuns.contains(each)))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the other reasons, which quote each limit as the scenario writes it. */
+    public static List<SummaryLine> limitsAsWritten(RunResult result, Summary summary) {
+        List<String> above = reasons(result, summary);
+        return summary.reasons().stream()
+                .filter(each -> !above.contains(each))
+                .map(each -> new SummaryLine("Verdict", each))
+                .toList();
     }
 }

@@ -4,6 +4,7 @@ import dsqlsim.render.narrative.DatabaseName;
 import dsqlsim.render.narrative.Story;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.LimitResult;
 import dsqlsim.report.OlderReasons;
 import dsqlsim.report.OutageWithoutFault;
 import dsqlsim.report.PassStatus;
@@ -12,6 +13,7 @@ import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.RunStatus;
 import dsqlsim.report.StudySummary;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.VerdictRules;
 import dsqlsim.report.WorstCase;
 import dsqlsim.text.Figures;
 import dsqlsim.words.Words;
@@ -39,12 +41,26 @@ public final class VerdictReasons {
                 .toList();
     }
 
-    /** Returns those of these lines that the title and the table of limits make unnecessary. */
-    static List<String> onFirstScreen(RunResult result) {
-        List<String> lines = new ArrayList<>(new RunFigures(result).failedObjectives(true));
-        lines.addAll(new RunFigures(result.shownRun()).failedObjectives(true));
-        new ConfirmationReport(result).reasons().stream().limit(1).forEach(lines::add);
-        return lines;
+    /** Returns those of these lines that neither the title nor the table of limits can state. */
+    static List<String> besideLimits(RunResult result) {
+        RunResult run = result.shownRun();
+        List<String> lines = new ArrayList<>(violations(result));
+        lines.addAll(uncovered(result));
+        lines.addAll(uncovered(run));
+        boolean explained = Stream.concat(
+                                result.limits().stream().map(LimitResult::verdict),
+                                Stream.of(VerdictRules.objectives(result)))
+                        .anyMatch(each -> each == Verdict.MISSED || each == Verdict.UNKNOWN)
+                || result.expectations().stream().anyMatch(each -> each.verdict() != Verdict.MET);
+        return lines.isEmpty() && !explained
+                ? of(result)
+                : lines.stream().distinct().toList();
+    }
+
+    private static List<String> violations(RunResult result) {
+        return Story.violations(result).stream()
+                .map(check -> "Safety check violated: " + check.check() + SafetyWords.first(check) + ".")
+                .toList();
     }
 
     /** Returns the same for a row of a comparison, which counts its runs elsewhere. */
@@ -53,10 +69,7 @@ public final class VerdictReasons {
     }
 
     private static List<String> of(RunResult result, boolean counted) {
-        List<String> reasons = new ArrayList<>();
-        Story.violations(result)
-                .forEach(check ->
-                        reasons.add("Safety check violated: " + check.check() + SafetyWords.first(check) + "."));
+        List<String> reasons = new ArrayList<>(violations(result));
         // A full screen keeps only the first reasons, and they must explain a FAIL.
         RunFigures figures = new RunFigures(result);
         reasons.addAll(figures.failedObjectives(true));

@@ -31,7 +31,7 @@ public final class WorkloadFigures {
         return result.workloads().stream()
                 .map(each -> new WorkloadEffect(
                         each.name(),
-                        known ? downtime(each, faults) : null,
+                        known ? downtime(each, faults, Double.MAX_VALUE) : null,
                         each.transactions().gaveUp(),
                         faults.stream().anyMatch(MistakeStory::servesWrongData)
                                 ? null
@@ -48,8 +48,16 @@ public final class WorkloadFigures {
                 .toList();
     }
 
+    /** Returns the downtime in one fault. An open outage counts only as far as the requests prove it, as in the fault's RTO. */
+    static String downtime(WorkloadResult workload, FaultResult fault) {
+        return downtime(
+                workload,
+                List.of(fault),
+                fault.downtime().seconds() > 0 ? fault.downtime().seconds() : Double.MAX_VALUE);
+    }
+
     /** Returns the summed outages of the worst fault and operation. An outage that faults share counts whole. */
-    static String downtime(WorkloadResult workload, List<FaultResult> faults) {
+    private static String downtime(WorkloadResult workload, List<FaultResult> faults, double openSecondsMax) {
         Extent worst = Extent.of(0, true);
         String detail = "";
         boolean complete = true;
@@ -61,7 +69,9 @@ public final class WorkloadFigures {
             complete &= fault.downtime().is(ExtentKind.MEASURED)
                     || times.size() >= Math.max(1, operations(workload).size());
             for (RecoveryTime time : times) {
-                Extent own = total(fault, time);
+                Extent all = total(fault, time);
+                Extent own =
+                        time.seconds() == null ? new Extent(all.kind(), Math.min(all.seconds(), openSecondsMax)) : all;
                 complete &= own.is(ExtentKind.MEASURED);
                 if (Extent.ORDER.compare(own, worst) > 0) {
                     worst = own;

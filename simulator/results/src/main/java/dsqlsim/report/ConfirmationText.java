@@ -43,8 +43,12 @@ public final class ConfirmationText {
         }
         return of.missed() == 0
                 ? range
-                : range + "; " + of.missed() + (of.missed() == 1 ? " misses" : " miss") + ", and "
-                        + Figures.share(1 - required) + " may";
+                : range + misses(of.missed()) + "; up to " + Figures.share(1 - required) + " may miss";
+    }
+
+    /** Returns the clause that follows a count of runs; empty without a miss. */
+    public static String misses(int runs) {
+        return runs == 0 ? "" : ", of which " + runs + (runs == 1 ? " misses" : " miss");
     }
 
     /** Returns a clause that names a limit, and says why it did not pass. */

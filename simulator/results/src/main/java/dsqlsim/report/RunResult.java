@@ -458,7 +458,7 @@ public record RunResult(
      * @param cause {@code hand-over} for a planned transfer, {@code crash} for the crash of a self-managed primary, and otherwise
      *     {@code lost}
      * @param pause seconds until the successor could commit, which is less than the gap if no commit was waiting; null if unknown
-     * @param waits the waits that set the length of the pause, the longest first; only the longest failover of a run has them
+     * @param waits the waits that set the length of the pause, the longest first; only the longest failover after each fault has them
      */
     @JsonPropertyOrder({"shard", "at", "gap", "leader-gap", "cause", "pause", "waits"})
     public record FailoverGap(

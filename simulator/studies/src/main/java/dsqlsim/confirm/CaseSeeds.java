@@ -4,6 +4,7 @@ import dsqlsim.render.summary.LimitRow;
 import dsqlsim.render.summary.LimitRows;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.LimitCase;
+import dsqlsim.report.LimitCase.LimitSpread;
 import dsqlsim.report.LimitResult;
 import dsqlsim.report.Outages;
 import dsqlsim.report.Replications.WorstRun;
@@ -18,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the seed that decides each limit of a result.
@@ -66,7 +68,31 @@ record CaseSeeds(RunResult result, Map<Long, RunLimits> runs) {
                                 .of(limit.limit())
                                 .map(LimitReading::figure)
                                 .map(each -> each.open() ? null : each.value())
-                                .orElse(null));
+                                .orElse(null),
+                spread(limit.limit()));
+    }
+
+    private @Nullable LimitSpread spread(StatedLimit limit) {
+        List<LimitReading> readings = runs.values().stream()
+                .limit(Math.min(result.replications().count(), ConfirmedRun.RUNS_READ))
+                .flatMap(each -> each.of(limit).stream())
+                .toList();
+        List<Double> values = readings.stream()
+                .map(LimitReading::figure)
+                .filter(each -> each != null && each.value() != null)
+                .map(each -> each.value())
+                .sorted()
+                .toList();
+        int missed = (int) readings.stream()
+                .filter(each -> each.verdict() == Verdict.MISSED)
+                .count();
+        return readings.size() < 2
+                ? null
+                : new LimitSpread(
+                        readings.size(),
+                        missed,
+                        values.isEmpty() ? null : values.getFirst(),
+                        values.isEmpty() ? null : values.getLast());
     }
 
     /** A limit that passes has its case among the stated runs. Of equal runs, the first decides. */

@@ -13,6 +13,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Adds the plausible range of its parameter to each wait of an outage or pause. */
 final class WaitRanges {
@@ -42,12 +44,22 @@ final class WaitRanges {
                 .toList();
     }
 
-    /** Returns the leader changes of a run with their whole pauses, and with the waits of the longest failover. */
+    /** Returns the leader changes of a run with their whole pauses, and with the waits of the longest failover after each fault. */
     static List<FailoverGap> addTo(List<FailoverGap> gaps, TimerLog log, Scenario scenario) {
         List<FailoverGap> all = gaps.stream().map(each -> withWaits(each, log)).toList();
-        FailoverGap longest = AssumedWaits.longestFailover(all).orElse(null);
+        List<FailoverGap> longest = all.stream()
+                .collect(Collectors.groupingBy(
+                        gap -> scenario.faults().stream()
+                                .filter(each -> each.atNanos() / 1e9 <= gap.at())
+                                .count(),
+                        TreeMap::new,
+                        Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(each -> AssumedWaits.longestFailover(each).stream())
+                .toList();
         return all.stream()
-                .map(each -> with(each, each.pause(), each.equals(longest) ? of(each.waits(), scenario) : List.of()))
+                .map(each -> with(each, each.pause(), longest.contains(each) ? of(each.waits(), scenario) : List.of()))
                 .toList();
     }
 
