@@ -180,7 +180,7 @@ class OneCaseTest implements AnswerProperty {
                 + "faults: [{at: 8s, for: 6s, pause: {role: journal}}]\nobjectives: {infrastructure: {rto: 20s}}\n";
 
         assertThat(requireOneCase(text, run(text, List.of("duration=40s"))).condition())
-                .contains("passes only because the fault ends after 6 s");
+                .contains("only by the end of the fault, after 6 s");
     }
 
     @Test

@@ -101,11 +101,11 @@ public final class PassCondition {
             return Optional.empty();
         }
         double length = fault.healed() - fault.at();
-        return Optional.of(subject(fault) + " passes only because the fault ends after " + Figures.duration(length)
-                + ": service does not return before that.");
+        return Optional.of(subject(fault) + " is bounded only by the end of the fault, after "
+                + Figures.duration(length) + ". The pass does not cover a longer fault.");
     }
 
-    /** Returns true if an outage ended with its fault, and spent most of the fault in phases that only a repair ends. */
+    /** Returns true if an outage ended with its fault, and spent most of the fault and a quarter of its own length waiting for that end. */
     static boolean waitsForRepair(FaultResult fault) {
         if (fault.healed() == null
                 || !FaultClause.lasts(fault)
@@ -117,7 +117,8 @@ public final class PassCondition {
                 .filter(each -> each.seconds() != null && each.seconds() > 0)
                 .filter(each -> Objects.requireNonNullElse(each.from(), fault.at()) + each.seconds()
                         >= fault.healed() - NEAR_REPAIR * length)
-                .filter(each -> 2 * lasting(each) >= Math.min(length, each.seconds()))
+                .filter(each ->
+                        2 * lasting(each) >= Math.min(length, each.seconds()) && 4 * lasting(each) >= each.seconds())
                 .isPresent();
     }
 
