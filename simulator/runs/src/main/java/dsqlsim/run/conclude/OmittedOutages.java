@@ -79,9 +79,12 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
     /** Users who waited for power also wait for the instances, unless health checks remove their zone first. */
     private List<Doubt> startingInstances(FaultResult fault) {
         UnstatedTime time = UnstatedTime.APPLICATION_START;
+        // A zone that is still in use gets requests after its repair, even if too few have failed for an outage.
+        boolean inUse = losesInstances(fault)
+                && during(fault, EventTypes.ZONE_REMOVED).findAny().isEmpty();
         boolean awaited = Stream.concat(
                         Stream.of(fault.healed()), fault.windows().stream().map(FaultWindow::healed))
-                .anyMatch(each -> each != null && isDownAt(fault, each));
+                .anyMatch(each -> each != null && (inUse || isDownAt(fault, each)));
         if (!awaited || !has(fault, Outage.class::isInstance) || !time.isMissingFrom(run.stated())) {
             return List.of();
         }

@@ -98,6 +98,9 @@ class OmittedOutagesTest {
             for: 20s, zone-outage: us-east-1c    | 30s | seed=1                             | UNKNOWN
             for: 20s, zone-outage: us-east-1c    | 70s | seed=1                             | MET
             for: 20s, zone-outage: us-east-1c    | 30s | application.start-time=40s         | MISSED
+            for: 500ms, zone-outage: us-east-1c  | 30s | seed=1                             | UNKNOWN
+            for: 500ms, zone-outage: us-east-1c  | 70s | seed=1                             | MET
+            for: 500ms, zone-outage: us-east-1c  | 30s | application.start-time=60s         | MISSED
             """)
     void instancesNeedTimeToStartAfterAPowerLoss(String fault, String rto, String override, Verdict expected)
             throws InvalidScenario {
