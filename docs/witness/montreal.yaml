@@ -1,3 +1,4 @@
+# The same shop, with its witness in Montreal.
 dsqlsim: 1
 name: shop
 topology: {regions: [us-east-1, us-east-2], witness: ca-central-1}

@@ -1,3 +1,4 @@
+# A shop in Virginia and Ohio, with its witness in Oregon.
 dsqlsim: 1
 name: shop
 topology: {regions: [us-east-1, us-east-2], witness: us-west-2}

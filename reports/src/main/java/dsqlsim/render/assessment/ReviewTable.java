@@ -19,11 +19,12 @@ import dsqlsim.words.Tone;
 import dsqlsim.words.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** The main table of a review. It has a column for each design, a row for each case, and then the figures of the whole design. */
 final class ReviewTable {
@@ -36,6 +37,9 @@ final class ReviewTable {
     private final List<ReviewColumn> columns;
     private final boolean oneLine;
     private final List<DesignRow> rows = new ArrayList<>();
+
+    /** The failures whose objective stands in their first row. Looked up, never iterated. */
+    private final Set<String> withObjective = new HashSet<>();
 
     private ReviewTable(List<ReviewColumn> columns, boolean oneLine) {
         this.columns = columns;
@@ -119,7 +123,9 @@ final class ReviewTable {
                                 .stream())
                 .findFirst();
         rows.add(new DesignRow(
-                lines(new ReportText(Tone.STRONG, row.title()), List.of(objective.orElse("no objective"))),
+                lines(
+                        new ReportText(Tone.STRONG, row.title()),
+                        withObjective.add(title) ? List.of(objective.orElse("no objective")) : List.of()),
                 column -> row.cell(column)
                         .map(each -> failure(row, column, each, objective.isPresent()))
                         .orElse(new ReportText(Tone.SOFT, row.absence(column)))));

@@ -144,6 +144,8 @@ public final class OwnWorkload {
         source.caveats().forEach(each -> sections.list("caveats").add(each));
         VerdictScope.unjudgedExpectations(source)
                 .forEach(each -> sections.list("caveats").add(each + "."));
+        VerdictScope.unjudgedStates(source, "; use 'dsqlsim assess'")
+                .forEach(each -> sections.list("caveats").add(each + "."));
         renaming.sentences().forEach(each -> sections.list("caveats").add(each));
         if (source.workloads().stream().anyMatch(this::isSplit)) {
             sections.list("caveats")
