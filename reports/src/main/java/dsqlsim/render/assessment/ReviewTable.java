@@ -38,8 +38,8 @@ final class ReviewTable {
     private final boolean oneLine;
     private final List<DesignRow> rows = new ArrayList<>();
 
-    /** The failures whose objective stands in their first row. Looked up, never iterated. */
-    private final Set<String> withObjective = new HashSet<>();
+    /** The failures whose objective stands in their first row. */
+    private final Set<String> withObjective = new HashSet<>(); // Looked up, never iterated.
 
     private ReviewTable(List<ReviewColumn> columns, boolean oneLine) {
         this.columns = columns;
