@@ -42,6 +42,17 @@ class RareDelayTest {
         assertThat(compared.badge()).as(compared.text()).isEqualTo(PassStatus.FAIL);
     }
 
+    /** More than half of the seeds miss, but only a few shortened runs have the long transaction. */
+    @Test
+    void aComparisonSeesARareTransactionWithManyStatements() throws Exception {
+        String load = "transactions: [{name: a, weight: 7500, reads: 1, writes: 1},"
+                + " {name: report, writes: 1, statements: 3000}], connections: {pool: 1}";
+        String text =
+                SYSTEM.formatted(4, load, "settings: {network.clients: 5ms}").replace("5m\n", "20m\n");
+        CommandAnswer compared = CommandAnswer.of(text, "compare", "--architectures", "aurora-multi-az");
+        assertThat(compared.badge()).as(compared.text()).isEqualTo(PassStatus.FAIL);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             true | RARE, keys: {space: 100} |
@@ -52,6 +63,10 @@ class RareDelayTest {
             false | transactions: {writes: 1} | settings: {aurora.promotion-time: 'mix(99% 5s, 1% 5m)'}
             true | transactions: {writes: 1} | settings: {network.zone: 'mix(99.99999% 1ms, 0.00001% 40s)'}
             true | transactions: {steps: [{work: 'mix(99.99% 1ms, 0.01% 40s)'}]}, connections: {pool: 4} |
+            true  | transactions: [{name: a, weight: 9999, writes: 1}, {name: b, writes: 1, statements: 500}], connections: {pool: 4} | settings: {network.clients: 5ms}
+            true  | transactions: {steps: [{read: none}, {read: none, times: 5000, when: 'random(1, 9999) = 1'}]}, connections: {pool: 4} |
+            false | transactions: {steps: [{read: none, times: 5000}]}, connections: {pool: 4} |
+            false | transactions: [{name: a, weight: 9999, writes: 1}, {name: b, writes: 1, statements: 70}], keys: {space: 100} |
             """)
     void onlyADelayThatCanBlockOthersRulesOutCopies(boolean blocks, String load, String rest) throws Exception {
         String text = SYSTEM.formatted(1000, load.replace("RARE", RARE_WORK), rest == null ? "" : rest);
@@ -73,8 +88,11 @@ class RareDelayTest {
             FeatureChoices choices = new FeatureChoices(number, Map.of());
             int rate = choices.between(5, 80);
             double percent = 0.2 / rate;
-            String load = "transactions: {writes: 1, work: 'mix(%s%% 1ms, %s%% 40s)'}, %s"
-                    .formatted(100 - percent, percent, choices.any("connections: {pool: 1}", "keys: {space: 1}"));
+            String shared = choices.any("connections: {pool: 1}", "keys: {space: 1}");
+            String work = "{writes: 1, work: 'mix(%s%% 1ms, %s%% 40s)'}".formatted(100 - percent, percent);
+            String statements = "[{name: a, weight: %d, writes: 1}, {name: b, writes: 1, statements: 60000}]"
+                    .formatted(Math.round(100 / percent));
+            String load = "transactions: %s, %s".formatted(choices.any(work, statements), shared);
             String text = Campaign.input("scenario.yaml", SYSTEM.formatted(rate, load, "seed: " + number));
             for (CommandAnswer answer : List.of(
                     CommandAnswer.of(text, "run"),

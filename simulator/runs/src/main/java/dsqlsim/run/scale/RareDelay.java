@@ -1,6 +1,7 @@
 package dsqlsim.run.scale;
 
 import dsqlsim.architecture.Architecture.Family;
+import dsqlsim.expression.Expression.Literal;
 import dsqlsim.fault.Impair;
 import dsqlsim.random.Distribution;
 import dsqlsim.scenario.Scenario;
@@ -12,11 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleBiFunction;
 import java.util.stream.Stream;
 
 /**
- * Finds a stated distribution with a rare, long sample that can make other requests late. A copy with fewer requests
- * can lack that sample, so such a scenario needs its whole duration and its real load.
+ * Finds a rare, long delay or transaction that can make other requests late. A copy with fewer requests can lack it,
+ * so such a scenario needs its whole duration and its real load.
  */
 public final class RareDelay {
     /** The reason why such a scenario has no cheaper copy, as a clause. */
@@ -51,7 +53,12 @@ public final class RareDelay {
 
     public static boolean isIn(Scenario scenario) {
         RareDelay rule = new RareDelay(scenario);
-        return rule.isInDatabase() || rule.isInClientWork();
+        return rule.isInDatabase()
+                || rule.isInTransactions(
+                        (_, type) -> usualWorkNanos(type), (_, type) -> rule.longestNanos(type.work(), 1))
+                || rule.isInTransactions(
+                        (load, type) -> usualStatements(type) * rule.statementNanos(load),
+                        (load, type) -> type.statements() * rule.statementNanos(load));
     }
 
     /** All requests share the links and servers. A delay that is usually long is a timer, which every copy samples. */
@@ -69,17 +76,19 @@ public final class RareDelay {
                         && isLong(longestNanos(each, SAMPLES_PER_REQUEST), (double) each.median()));
     }
 
-    /** Client work delays other requests only through its connection and its locks. DSQL takes no locks. */
-    private boolean isInClientWork() {
+    /** A transaction delays other requests only through its connection and its locks. DSQL takes no locks. */
+    private boolean isInTransactions(
+            ToDoubleBiFunction<WorkloadSpec, TransactionSpec> usual,
+            ToDoubleBiFunction<WorkloadSpec, TransactionSpec> longest) {
         double usualNanos = scenario.workloads().stream()
-                .flatMap(each -> each.transactions().stream())
-                .mapToDouble(RareDelay::usualWorkNanos)
+                .flatMapToDouble(
+                        load -> load.transactions().stream().mapToDouble(type -> usual.applyAsDouble(load, type)))
                 .min()
                 .orElse(0);
         double lockedNanos = 0;
         for (WorkloadSpec workload : scenario.workloads()) {
             for (TransactionSpec type : workload.transactions()) {
-                double nanos = longestNanos(type.work(), 1);
+                double nanos = longest.applyAsDouble(workload, type);
                 if (!isLong(nanos, usualNanos)) {
                     continue;
                 }
@@ -108,6 +117,20 @@ public final class RareDelay {
         return work(type, each -> each.when() == null)
                 .mapToDouble(each -> (double) each.median())
                 .sum();
+    }
+
+    private double statementNanos(WorkloadSpec workload) {
+        return Math.max(LoadEstimate.ROUND_TRIP_SECONDS * 1e9, (double) scenario.clientRoundTripNanos(workload));
+    }
+
+    /** Returns the statements that always run. For a type with steps, {@code statements} is only an upper bound. */
+    private static double usualStatements(TransactionSpec type) {
+        return type.script() == null
+                ? type.statements()
+                : type.script().steps().stream()
+                        .filter(each -> each.work() == null && each.when() == null)
+                        .mapToLong(each -> each.times() instanceof Literal times ? times.value() : 1)
+                        .sum();
     }
 
     /** Returns the work of some steps, because the {@code work} of a type with steps is only an upper bound. */
