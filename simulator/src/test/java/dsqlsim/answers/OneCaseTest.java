@@ -36,7 +36,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -189,27 +188,50 @@ class OneCaseTest implements AnswerProperty {
     void breakingPointsAreWithinAQuarter() throws Exception {
         long right = 0;
         long printed = 0;
-        for (UserSystem system : UserSystem.sequence(6, Map.of())) {
-            String text = system.withFault();
-            RunResult plain = run(text, List.of("repeat=1"));
-            double measured = plain.faults().stream()
-                    .mapToDouble(each -> each.downtime().seconds())
-                    .max()
-                    .orElse(0);
+        for (int seed : Campaign.seeds(6)) {
+            FeatureChoices choices = new FeatureChoices(seed, Map.of());
+            String text = withDefaultTimers(choices);
+            double measured =
+                    run(text, List.of()).faults().getFirst().downtime().seconds();
             String limited = text
-                    + UserSystem.objectives(
-                            "rto: " + (long) (1000 * measured + new SplittableRandom(system.seed).nextInt(2000, 15_000))
-                                    + "ms");
+                    + UserSystem.objectives("rto: " + (long) (1000 * measured + choices.between(1500, 15_000)) + "ms");
             for (BreakingPoint point : PassCondition.breakingPoints(run(limited, List.of("repeat=1")))) {
                 printed++;
                 if (isRight(limited, point)) {
                     right++;
                 } else {
-                    System.out.println("Wrong for the system " + system.seed + ": " + point);
+                    System.out.println("Wrong: " + point + " in\n" + limited);
                 }
             }
         }
         Rate.atLeast(0.9, "breaking points that are right within 25 %", right, printed);
+    }
+
+    /** The other generators state their timers, and a stated timer has no breaking point. */
+    private static String withDefaultTimers(FeatureChoices choices) {
+        String[] system = choices.any(
+                        "dsql-multi-region, regions: [us-east-1, us-east-2]|region-outage: us-east-2",
+                        "dsql-multi-region, regions: [us-east-1, us-east-2]|partition: {isolate: [us-east-2]}",
+                        "dsql-multi-region, regions: [us-east-1, us-east-2]|crash: {role: adjudicator-leader, shard: 0}",
+                        "dsql-single-region, regions: [us-east-1]|zone-outage: us-east-1a",
+                        "dsql-single-region, regions: [us-east-1]|pause: {role: adjudicator-leader, shard: 0}",
+                        "aurora-multi-az, regions: [us-east-1]|crash: {role: writer}",
+                        "aurora-multi-az, regions: [us-east-1]|zone-outage: us-east-1a",
+                        "self-managed, regions: [us-east-1]|for: 10s, crash: {role: database}")
+                .split("[|]", -1);
+        return """
+                dsqlsim: 1
+                seed: %d
+                repeat: 1
+                topology: {architecture: %s}
+                workload: [{name: app, arrivals: %d/s, transactions: {writes: 1}, timeout: %s, application: external}]
+                faults: [{at: 10s, %s}]
+                """.formatted(
+                        choices.between(1, 1_000_000),
+                        system[0],
+                        choices.between(4, 20),
+                        choices.any("1s", "2s", "5s"),
+                        system[1]);
     }
 
     private static boolean isRight(String text, BreakingPoint point) throws InvalidScenario {
