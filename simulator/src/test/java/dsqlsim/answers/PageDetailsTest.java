@@ -34,6 +34,6 @@ class PageDetailsTest {
         assertThat(Files.readString(file).replace('\u00a0', ' '))
                 .contains("Write p99", ">commit in the whole run", ">transaction in the whole run", ">begin during hot")
                 .contains("main/0 is the row with the key 0 in the table main.")
-                .doesNotContain(">commit before any fault", ">transaction during hot", "ms / ");
+                .doesNotContain(">commit before any fault", ">transaction during hot", "ms / ", "Longest outage</li>");
     }
 }

@@ -41,7 +41,7 @@ class RunPagesTest {
             abort-peak abort-rate again again-title answer assumptions assumptions-title availability bound charts choice
             clipped contention contention-title def-abandoned def-abort-rate def-attempt def-availability def-clock-bound
             def-conflict-window def-cost def-gap def-latency def-phase def-retries def-rpo def-rto def-safety def-settled
-            def-slower def-success def-transaction def-unknown def-watermark definitions definitions-title errors errors-title
+            def-success def-transaction def-unknown def-watermark definitions definitions-title errors errors-title
             events events-title expectations expectations-title failover faults faults-title heat heat-choice lag lanes latency
             lens lens-choice lens-title limits limits-title main more-charts part-checks part-failover part-method part-recovery
             part-summary part-system part-timeline part-transactions picture places places-caption places-time places-title

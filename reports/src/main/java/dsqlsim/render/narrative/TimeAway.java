@@ -71,6 +71,12 @@ public record TimeAway(double from, double to, String label) {
                         each.from(), each.from() + each.seconds(), "degraded: " + DegradationLabel.of(each)));
     }
 
+    /** Returns true if any fault of a run stopped service. */
+    public static boolean hasOutage(RunResult result) {
+        return ObservedOutages.of(result.faults()).stream()
+                .anyMatch(each -> of(each, result.run().simulated()).isPresent());
+    }
+
     /** True if any fault of a run has a period of partial service. */
     public static boolean hasDegradation(RunResult result) {
         return ObservedOutages.of(result.faults()).stream()
