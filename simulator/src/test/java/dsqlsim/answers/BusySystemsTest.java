@@ -19,6 +19,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class BusySystemsTest {
     @Test
+    void aRareTypeWhoseFirstRequestsPrecededTheQueueIsNotLate() throws Exception {
+        assertThat(rto("""
+                dsqlsim: 1
+                duration: 90s
+                seed: 1943879352
+                topology: {architecture: self-managed, regions: [eu-west-1]}
+                workload:
+                  - clients: {count: 96}
+                    connections: {pool: 3}
+                    transactions: [{name: order, weight: 102, reads: 1, writes: 1, work: 200ms}, {name: refund, writes: 2}]
+                faults: [{at: 30s, slow: {role: database, factor: x2}}]
+                """)).isZero();
+    }
+
+    @Test
     @Searched(SearchArea.ANSWERS)
     void holds() throws Exception {
         for (long seed : Campaign.seeds(2)) {

@@ -25,7 +25,7 @@ final class InstanceGrid {
     private final int[] simulated;
 
     /** The time from which a host serves after a power loss; the maximum during one. Looked up, never iterated. */
-    private final Map<ClientSite, Long> readyAtNanos = new HashMap<>();
+    private final Map<ClientSite, Long> readyAtNanos = new HashMap<>(); // Looked up, never iterated.
 
     InstanceGrid(World world, boolean withBalancers) {
         this.world = world;

@@ -1,5 +1,6 @@
 package dsqlsim.confirm;
 
+import dsqlsim.render.narrative.FigureOverRuns;
 import dsqlsim.render.summary.LimitRow;
 import dsqlsim.render.summary.LimitRows;
 import dsqlsim.report.FaultResult;
@@ -14,6 +15,7 @@ import dsqlsim.report.StudySummary;
 import dsqlsim.report.Verdict;
 import dsqlsim.run.conclude.RunLimits;
 import dsqlsim.run.conclude.RunLimits.LimitReading;
+import dsqlsim.run.play.Experiment;
 import dsqlsim.vocabulary.MetricPeriod;
 import java.util.Comparator;
 import java.util.List;
@@ -113,6 +115,7 @@ record CaseSeeds(RunResult result, Map<Long, RunLimits> runs) {
                     .map(LimitRow::id)
                     .flatMap(limit -> worstSeed(limit, Verdict.MET)
                             .filter(seed -> severity(reading(seed, limit).verdict()) == all.severity()))
+                    .or(() -> rows.deciding().flatMap(this::furthestFromGuard))
                     .orElse(all.seed());
         }
         return rows.all().stream()
@@ -128,6 +131,18 @@ record CaseSeeds(RunResult result, Map<Long, RunLimits> runs) {
                         .max(Comparator.comparing(WorstRun::rto, Outages.BY_LENGTH))
                         .map(WorstRun::seed))
                 .orElse(result.run().seed());
+    }
+
+    /** A lower bound that demands an event or a harm has no readings, so the distribution of its figure gives the seed. */
+    private Optional<Long> furthestFromGuard(LimitRow row) {
+        return Optional.ofNullable(row.limit())
+                .filter(each ->
+                        each.verdict() == Verdict.MISSED && each.comparison().startsWith(">"))
+                .flatMap(_ -> FigureOverRuns.find(result, row.metric().text()))
+                .filter(each -> each.min() != null && each.min() <= row.limit().bound())
+                .map(each -> each.values().indexOf(each.min()))
+                .filter(run -> run >= 0)
+                .map(run -> Experiment.seedOf(result.run().seed(), run));
     }
 
     private LimitReading reading(long seed, StatedLimit limit) {

@@ -101,7 +101,7 @@ public final class DesignRisk {
     private final Set<Long> pilotKeys = new LinkedHashSet<>();
 
     /** By hazard, the one run that outlasts its {@link Effort#onsetSeconds}. Looked up, never iterated. */
-    private final Map<Integer, EpisodeOutcome> pastOnset = new HashMap<>();
+    private final Map<Integer, EpisodeOutcome> pastOnset = new HashMap<>(); // Looked up, never iterated.
 
     private double settled;
     private double watched;

@@ -5,12 +5,16 @@ import static dsqlsim.measure.counts.OutageRules.RULES;
 import dsqlsim.measure.counts.Latency.Histogram;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** The requests of a series between warm-up and the first fault: their rate, their usual latency and their success. */
 final class Baseline {
     /** Fewer requests than this say nothing about normal operation. */
     private static final int FEWEST = 3;
+
+    /** With fewer requests, most of those of a kind can be from the start of the run, before any queue. */
+    private static final int ENOUGH_OF_KIND = 20;
 
     private final Histogram all = new Histogram();
     /** The latencies of successful requests by kind; null for a kind without any. */
@@ -24,6 +28,9 @@ final class Baseline {
     private long lastStart;
     private long ended;
     private long median;
+
+    /** True if most requests took longer than their own work explains. */
+    private boolean queued;
 
     void started(long start) {
         if (started++ == 0) {
@@ -56,6 +63,11 @@ final class Baseline {
             }
         }
         median = all.total() == 0 ? 0 : all.quantile(50);
+        long withinWork = Arrays.stream(beyondWork)
+                .filter(Objects::nonNull)
+                .mapToLong(each -> each.upTo(0))
+                .sum();
+        queued = 2 * withinWork < all.total();
     }
 
     /** True if enough requests succeeded to describe normal operation. */
@@ -75,7 +87,9 @@ final class Baseline {
         }
         // The few requests of a rare kind may have come before a queue formed.
         long own = kinds[kind].quantile(50);
-        return kinds[kind].total() < FEWEST && median - own > RULES.windowNanos() ? median : own;
+        return kinds[kind].total() < (queued ? ENOUGH_OF_KIND : FEWEST) && median - own > RULES.windowNanos()
+                ? median
+                : own;
     }
 
     /** Returns the median latencies by kind. A kind that never succeeded has that of {@code later}, or else 0. */
