@@ -315,7 +315,7 @@ public record AssessmentResult(
         "further-keys",
         "price-region",
         "least-cost",
-"cases"
+        "cases"
     })
     public record AssessedArchitecture(
             @JsonProperty(required = true) String name,
@@ -355,7 +355,8 @@ public record AssessmentResult(
 
             @JsonProperty("least-cost") @JsonInclude(JsonInclude.Include.NON_NULL)
             Double leastCost,
-@JsonInclude(JsonInclude.Include.NON_EMPTY) List<MatrixCell> cases) {
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MatrixCell> cases) {
         public AssessedArchitecture {
             regions = Frozen.list(regions);
             changes = Frozen.list(changes);
@@ -401,7 +402,8 @@ public record AssessmentResult(
                     billedInstances,
                     furtherKeys,
                     priceRegion,
-                    leastCost, cases);
+                    leastCost,
+                    cases);
         }
     }
 

@@ -1,9 +1,9 @@
 package dsqlsim.report;
-import java.util.List;
-import java.util.Map;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Findings that qualify the headline figures of an architecture in a comparison. Each is the worst over all its runs.
@@ -31,12 +31,12 @@ public record CaseFindings(
 
         @JsonProperty("worst-run") @JsonInclude(JsonInclude.Include.NON_NULL)
         RunAccount run,
-@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<MissedLimit>> missed) {
 
- public CaseFindings {
- missed = Frozen.map(missed);
- }
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<MissedLimit>> missed) {
 
+    public CaseFindings {
+        missed = Frozen.map(missed);
+    }
 
     /** The findings of an architecture that has none. */
     public static final CaseFindings NONE = new CaseFindings(null, null, null, null, null, null, null, null);

@@ -1,12 +1,12 @@
 package dsqlsim.report;
-import dsqlsim.report.OutageEvidence.DecidingWait;
-import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dsqlsim.report.OutageEvidence.DecidingWait;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Further figures of a failure's effect. Each is left out of the file if it does not apply.
@@ -48,14 +48,14 @@ public record EffectDetail(
         SettledState settled,
         Map<String, Extent> workloads,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MissedLimit> missed,
-@JsonInclude(JsonInclude.Include.NON_EMPTY) List<PooledState> states,
-@JsonProperty("waited-for") DecidingWait waitedFor) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PooledState> states,
+        @JsonProperty("waited-for") DecidingWait waitedFor) {
     /** The reason why the loss of a workload's own region is unknown although the database passes. */
     public static final String UNPLACED = "the file does not say where the application runs";
 
     /** The detail of an older result. */
-    public static final EffectDetail NONE =
-            new EffectDetail(false, null, null, null, null, null, false, null, null, null, null, null, null, null, null);
+    public static final EffectDetail NONE = new EffectDetail(
+            false, null, null, null, null, null, false, null, null, null, null, null, null, null, null);
 
     public EffectDetail {
         workloads = workloads == null ? null : Frozen.map(workloads);
@@ -65,8 +65,23 @@ public record EffectDetail(
 
     /** Returns this detail with the pooled states of its target, and with the limits that they miss. */
     public EffectDetail withStates(List<PooledState> pooled, List<MissedLimit> ofStates) {
-        return new EffectDetail(permanent, application, failback, transactions, scale, abortRate, afterMistake, extremes, downtime, dataLoss, settled, workloads,
-            MissedLimit.worst(Stream.concat(missed.stream(), ofStates.stream()).toList()), pooled, waitedFor);
+        return new EffectDetail(
+                permanent,
+                application,
+                failback,
+                transactions,
+                scale,
+                abortRate,
+                afterMistake,
+                extremes,
+                downtime,
+                dataLoss,
+                settled,
+                workloads,
+                MissedLimit.worst(
+                        Stream.concat(missed.stream(), ofStates.stream()).toList()),
+                pooled,
+                waitedFor);
     }
 
     /** Returns this detail with another data loss. */
@@ -84,7 +99,9 @@ public record EffectDetail(
                 other,
                 settled,
                 workloads,
-                missed, states, waitedFor);
+                missed,
+                states,
+                waitedFor);
     }
 
     /** Returns this detail without the figures of other runs. */
@@ -102,7 +119,9 @@ public record EffectDetail(
                 dataLoss,
                 settled,
                 workloads,
-                missed, states, waitedFor);
+                missed,
+                states,
+                waitedFor);
     }
 
     /**

@@ -1,12 +1,12 @@
 package dsqlsim.report;
-import dsqlsim.vocabulary.MetricPeriod;
-import dsqlsim.vocabulary.MetricKind;
-import dsqlsim.vocabulary.MetricKey;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dsqlsim.report.StatedLimit.LimitForm;
 import dsqlsim.text.Figures;
+import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricKind;
+import dsqlsim.vocabulary.MetricPeriod;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package dsqlsim.report;
-import dsqlsim.words.Words;
-import dsqlsim.text.Figures;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dsqlsim.text.Figures;
+import dsqlsim.words.Words;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The limits that a scenario sets after one type of disruption, or after one failure.
@@ -27,8 +27,8 @@ public record StatedObjective(
         @JsonProperty(required = true) Double rto,
         @JsonProperty(required = true) Double rpo,
         @JsonInclude(JsonInclude.Include.NON_NULL) String failure,
-@JsonInclude(JsonInclude.Include.NON_NULL) Double aborts,
-@JsonInclude(JsonInclude.Include.NON_NULL) Double latency) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) Double aborts,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Double latency) {
 
     /** Creates an objective that limits only downtime and data loss. */
     public StatedObjective(String disruption, Double rto, Double rpo, String failure) {

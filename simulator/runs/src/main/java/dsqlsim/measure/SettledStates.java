@@ -1,11 +1,11 @@
 package dsqlsim.measure;
-import dsqlsim.measure.counts.StateSample;
 
 import dsqlsim.collect.TimedList;
 import dsqlsim.measure.counts.FaultWindows.Injection;
 import dsqlsim.measure.counts.NotedEvents;
 import dsqlsim.measure.counts.Period;
 import dsqlsim.measure.counts.StateCounts;
+import dsqlsim.measure.counts.StateSample;
 import dsqlsim.measure.counts.StateSlices;
 import dsqlsim.measure.counts.StateSlices.TimeSlice;
 import dsqlsim.measure.downtime.DowntimePeriods;
@@ -141,7 +141,8 @@ public final class SettledStates {
             if (found != null && found.status.isSteady()) {
                 String id = fault < 0 ? null : recorder.plan.faults().get(fault).id();
                 for (int w : workloads) {
-                    all.add(sum(found.slices, w).sample(recorder.plan.workloads().get(w).name(), id));
+                    all.add(sum(found.slices, w)
+                            .sample(recorder.plan.workloads().get(w).name(), id));
                 }
             }
         }

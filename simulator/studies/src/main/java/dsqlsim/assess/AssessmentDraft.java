@@ -1,5 +1,4 @@
 package dsqlsim.assess;
-import java.util.stream.Stream;
 
 import dsqlsim.assess.advice.RemedyCombination.ChangeSet;
 import dsqlsim.assess.advice.RemedyTrial;
@@ -52,6 +51,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Collects the result records of an assessment, and gives a path to each scenario that they refer to. */
 final class AssessmentDraft {
@@ -144,9 +144,13 @@ final class AssessmentDraft {
             String label = each.worst().target().label();
             String name = architecture + "-" + whole.failure() + "-" + label.replace(' ', '-');
             MatrixCell cell = new ColumnRecords(trials)
-                    .cell(each, trial -> !trial.equals(each.worst())
-                            ? store("cells/targets", name + "-rare-miss", trial)
-                            : label.equals(whole.target()) ? whole.scenario() : store("cells/targets", name, trial));
+                    .cell(
+                            each,
+                            trial -> !trial.equals(each.worst())
+                                    ? store("cells/targets", name + "-rare-miss", trial)
+                                    : label.equals(whole.target())
+                                            ? whole.scenario()
+                                            : store("cells/targets", name, trial));
             boolean screened = whole.verdict() == Verdict.MISSED
                     && cell.runs() == 1
                     && cell.share() != null

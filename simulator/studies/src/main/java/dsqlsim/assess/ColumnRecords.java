@@ -1,5 +1,4 @@
 package dsqlsim.assess;
-import java.util.stream.Stream;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.matrix.CellMeasurement.FailedWork;
@@ -46,6 +45,7 @@ import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the runs of one system to the records of its column in the result. */
@@ -117,7 +117,9 @@ record ColumnRecords(Trials trials) {
                                         each.details(),
                                         Stream.of(each.measured().effect().detail())))
                                 .flatMap(each -> each.missed().stream())
-                                .toList()), own.states(), own.waitedFor()));
+                                .toList()),
+                        own.states(),
+                        own.waitedFor()));
     }
 
     /** Returns the transactions that a row costs at the real load. */
@@ -213,7 +215,11 @@ record ColumnRecords(Trials trials) {
     }
 
     AssessedArchitecture architecture(
-            SystemFile system, List<RowTrial> rows, List<String> changes, List<MatrixCell> column, List<MatrixCell> cases) {
+            SystemFile system,
+            List<RowTrial> rows,
+            List<String> changes,
+            List<MatrixCell> column,
+            List<MatrixCell> cases) {
         NormalOperation normal = trials.normal(system);
         return new AssessedArchitecture(
                 system.architecture().name(),
@@ -237,7 +243,8 @@ record ColumnRecords(Trials trials) {
                 BilledInstances.of(normal.bill()).orElse(null),
                 FurtherKeys.of(system.scenario()),
                 CostEstimate.priceRegion(normal.bill()).orElse(null),
-                normal.leastCost(), cases);
+                normal.leastCost(),
+                cases);
     }
 
     static Verdict worst(List<MatrixCell> column) {

@@ -1,5 +1,4 @@
 package dsqlsim.assess;
-import dsqlsim.yaml.Document;
 
 import dsqlsim.assess.matrix.AssessmentRequest;
 import dsqlsim.assess.matrix.CellMeasurement;
@@ -26,6 +25,7 @@ import dsqlsim.run.play.Options;
 import dsqlsim.run.scale.ScaleModel;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.scenario.Scenario.Objective;
+import dsqlsim.yaml.Document;
 import dsqlsim.yaml.YamlMap;
 import java.util.List;
 import java.util.Map;

@@ -151,7 +151,8 @@ final class ComparisonSchedule {
         synchronized List<StrikeCase> judged() {
             if (verdicts == null) {
                 runs = completed(replicated());
-                List<DesignRun> judged = rules.byShare || planner.fit().scenario().boundsStates() ? planner.judged(runs) : List.of();
+                List<DesignRun> judged =
+                        rules.byShare || planner.fit().scenario().boundsStates() ? planner.judged(runs) : List.of();
                 verdicts = RunScheduler.each(scheduler.nested(), judged.size(), i -> {
                     StrikeCase verdict = StrikeCase.of(
                             judged.get(i).task(),

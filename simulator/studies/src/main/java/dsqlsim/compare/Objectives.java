@@ -20,7 +20,12 @@ public final class Objectives {
     /** Returns the objective of one failure, or of its whole type if {@code failure} is null. */
     public static StatedObjective stated(Scenario.Objective objective, String failure) {
         return new StatedObjective(
-                objective.disruption().label(), seconds(objective.rtoNanos()), seconds(objective.rpoNanos()), failure, objective.settled().aborts(), objective.settled().latency());
+                objective.disruption().label(),
+                seconds(objective.rtoNanos()),
+                seconds(objective.rpoNanos()),
+                failure,
+                objective.settled().aborts(),
+                objective.settled().latency());
     }
 
     /** Returns the objectives of the types, and then those of the scenario's faults that differ from them. */

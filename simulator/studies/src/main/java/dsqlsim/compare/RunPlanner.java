@@ -84,7 +84,12 @@ final class RunPlanner {
                 .filter(each -> each.task().replication() == 0
                         && (each.detail().affected()
                                 || each.task().lacksFault(each.detail().faults()))
-                        && (each.sample().verdict() != null || !each.task().strike().scenario().stateLimits().isEmpty()))
+                        && (each.sample().verdict() != null
+                                || !each.task()
+                                        .strike()
+                                        .scenario()
+                                        .stateLimits()
+                                        .isEmpty()))
                 .toList();
     }
 

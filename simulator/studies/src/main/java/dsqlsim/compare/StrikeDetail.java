@@ -1,6 +1,6 @@
 package dsqlsim.compare;
-import dsqlsim.confirm.StateRun;
 
+import dsqlsim.confirm.StateRun;
 import dsqlsim.evidence.FailureOutcome;
 import dsqlsim.render.study.ComparisonSummary;
 import dsqlsim.report.FailureHarm;
@@ -42,7 +42,7 @@ record StrikeDetail(
         Map<String, Double> commitP50Struck,
         Double costMonth,
         long duplicates,
-StateRun states) {
+        StateRun states) {
 
     /** Returns the detail of an outcome. {@code result} is that of its first run. */
     static StrikeDetail of(RunResult result, FailureOutcome outcome, boolean affected) {
@@ -73,7 +73,8 @@ StateRun states) {
                 commitMedians(result, "before"),
                 commitMedians(result, regionFault),
                 result.cost() == null ? null : (Double) result.cost().total(),
-                outcome.duplicates(), StateRun.of(outcome));
+                outcome.duplicates(),
+                StateRun.of(outcome));
     }
 
     /** Returns the harm of some faults. An outage that was too short to measure is open if the database was down at the end. */

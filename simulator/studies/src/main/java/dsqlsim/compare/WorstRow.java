@@ -1,5 +1,4 @@
 package dsqlsim.compare;
-import dsqlsim.report.MissedLimit;
 
 import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.report.CaseFindings;
@@ -8,6 +7,7 @@ import dsqlsim.report.FailureHarm;
 import dsqlsim.report.FailureHarm.OutageEnd;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.RecoveryTime;
+import dsqlsim.report.MissedLimit;
 import dsqlsim.report.ObservedOutages;
 import dsqlsim.report.Outages;
 import dsqlsim.report.RunAccount;
@@ -145,7 +145,8 @@ final class WorstRow {
                 hasFaults ? harm.downtime() : null,
                 hasFaults ? harm.dataAtRisk() : null,
                 pooled.values().stream().reduce(StateRank::worse).orElse(null),
-                account, missed);
+                account,
+                missed);
     }
 
     private Stream<Double> values(Function<DesignRun, Double> figure) {

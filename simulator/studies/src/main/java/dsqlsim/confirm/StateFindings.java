@@ -69,7 +69,7 @@ public record StateFindings(List<StateRun> runs, Map<Limit, ExpectationResult> l
                         && each.metric().arguments().contains(workload)
                         && Objects.equals(each.period().fault(), fault))
                 .map(each -> limits.get(each).verdict())
-.filter(each -> each == Verdict.MISSED || verdict() != Verdict.MISSED)
+                .filter(each -> each == Verdict.MISSED || verdict() != Verdict.MISSED)
                 .toList());
     }
 }

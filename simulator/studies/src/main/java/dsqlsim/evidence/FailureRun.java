@@ -73,8 +73,8 @@ public final class FailureRun {
     /** Prepares a run. The options apply to its first try. Longer tries have safety checks only where a violation is possible. */
     public FailureRun(Scenario real, long seed, Options options, RunRequest request) {
         ScaleModel model = options.checks() ? request.model().withRealHeartbeats() : request.model();
-        Scenario form = model.apply(
-request.proof() == RunProof.STATES ? real : real.withoutStateLimits(), request.fidelity());
+        Scenario form =
+                model.apply(request.proof() == RunProof.STATES ? real : real.withoutStateLimits(), request.fidelity());
         LoadScale scale = form.settings().scale();
         double factor = model.factor(request.fidelity());
         boolean screens = request.proof() == RunProof.SUSPECT_TYPES;

@@ -1,8 +1,8 @@
 package dsqlsim.drill;
-import dsqlsim.evidence.VerdictScope;
 
 import dsqlsim.cli.Driller.DrillRequest;
 import dsqlsim.diagnosis.DrillReading;
+import dsqlsim.evidence.VerdictScope;
 import dsqlsim.report.Caveat;
 import dsqlsim.report.DrillFacts;
 import dsqlsim.report.ExpectationResult;
@@ -247,7 +247,9 @@ final class MeasuredResult {
                 .filter(each -> !canJudge(each))
                 .map(Limit::text)
                 .toList();
-        warnings.addAll(Warning.all(WarningKind.UNJUDGED_LIMIT, VerdictScope.unjudgedStates(request.scenario(), "; state them under 'expect'")));
+        warnings.addAll(Warning.all(
+                WarningKind.UNJUDGED_LIMIT,
+                VerdictScope.unjudgedStates(request.scenario(), "; state them under 'expect'")));
         if (!skipped.isEmpty()) {
             warnings.add(new Warning(
                     WarningKind.UNJUDGED_LIMIT,

@@ -1,7 +1,4 @@
 package dsqlsim.measure.counts;
-import java.math.RoundingMode;
-import java.util.TreeMap;
-import java.util.SortedMap;
 
 import dsqlsim.collect.WideSum;
 import dsqlsim.invariant.Invariant;
@@ -9,8 +6,11 @@ import dsqlsim.report.WorkloadResult.LatencyStats;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A distribution of times in nanoseconds: count, mean, standard deviation and extremes exactly, quantiles at 3 significant

@@ -1,7 +1,7 @@
 package dsqlsim.measure.counts;
-import org.jspecify.annotations.Nullable;
 
 import dsqlsim.report.SettledState.StateFigures;
+import org.jspecify.annotations.Nullable;
 
 /** The counts of one workload in a slice of time. In a scale model, each transaction counts with its weight. */
 public final class StateCounts {

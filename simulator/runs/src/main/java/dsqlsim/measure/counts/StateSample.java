@@ -29,8 +29,10 @@ public record StateSample(
     public static StateSample pooled(List<StateSample> runs) {
         SortedMap<Long, Long> times = new TreeMap<>();
         runs.forEach(run -> run.times.forEach((nanos, count) -> times.merge(nanos, count, Long::sum)));
-        List<AbortSample> aborts =
-                runs.stream().map(StateSample::aborts).filter(each -> each != null).toList();
+        List<AbortSample> aborts = runs.stream()
+                .map(StateSample::aborts)
+                .filter(each -> each != null)
+                .toList();
         return new StateSample(
                 runs.getFirst().workload,
                 runs.getFirst().fault,

@@ -1,7 +1,7 @@
 package dsqlsim.run.conclude;
-import dsqlsim.measure.counts.StateSample;
 
 import dsqlsim.kernel.QuotaUse;
+import dsqlsim.measure.counts.StateSample;
 import dsqlsim.measure.downtime.UsersAway;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.Extent.ExtentKind;

@@ -100,7 +100,8 @@ public final class AttainableObjectives {
 
     /** Returns true if the run gives only a lower bound, or misses another kind of limit. That does not show that no limit is met. */
     private static boolean isUnmeasured(Symptom symptom) {
-        return symptom.part() == ObjectivePart.DUPLICATES || symptom.part().isOfState()
+        return symptom.part() == ObjectivePart.DUPLICATES
+                || symptom.part().isOfState()
                 || (symptom.losesData()
                                 ? symptom.effect().dataLoss()
                                 : symptom.effect().downtime())

@@ -1,15 +1,15 @@
 package dsqlsim.assess.advice;
-import dsqlsim.assess.remedy.ThirdPeer;
-import dsqlsim.assess.remedy.NearerWitness;
 
 import dsqlsim.assess.matrix.Symptom;
 import dsqlsim.assess.matrix.Trials;
 import dsqlsim.assess.remedy.ArchitectureMoves;
 import dsqlsim.assess.remedy.FindingCause;
 import dsqlsim.assess.remedy.MoveToAurora;
+import dsqlsim.assess.remedy.NearerWitness;
 import dsqlsim.assess.remedy.RealSetting;
 import dsqlsim.assess.remedy.Remedies;
 import dsqlsim.assess.remedy.SystemChange;
+import dsqlsim.assess.remedy.ThirdPeer;
 import dsqlsim.ledger.Ledger;
 import dsqlsim.run.conclude.MeasuredOutage;
 import java.util.ArrayList;
@@ -187,7 +187,9 @@ public final class CauseSearch {
 
     /** Returns a shorter time for each timer of the outage. Users cannot order that, so it confirms a cause and is no remedy. */
     private static List<SystemChange> fasterService(Symptom symptom) {
-        if (symptom.losesData() || symptom.part().isOfState() || FindingCause.observed(symptom).isEmpty()) {
+        if (symptom.losesData()
+                || symptom.part().isOfState()
+                || FindingCause.observed(symptom).isEmpty()) {
             return List.of();
         }
         MeasuredOutage outage = symptom.trial().measured().outage();

@@ -142,7 +142,10 @@ public final class OptionSearch {
             return; // Another architecture would pass only because it avoids the open finding.
         }
         if (!own.remaining().isEmpty()
-                || symptoms.stream().anyMatch(each -> each.part() == ObjectivePart.RTO || each.losesData() || each.part().isOfState())) {
+                || symptoms.stream()
+                        .anyMatch(each -> each.part() == ObjectivePart.RTO
+                                || each.losesData()
+                                || each.part().isOfState())) {
             ArchitectureMoves.of(system).forEach((name, move) -> {
                 architectures.add(name);
                 SystemChange.apply(system, List.of(move))

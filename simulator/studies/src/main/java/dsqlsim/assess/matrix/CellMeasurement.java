@@ -1,11 +1,7 @@
 package dsqlsim.assess.matrix;
-import java.util.Objects;
-import dsqlsim.report.VerdictRules;
-import dsqlsim.report.MissedLimit;
-import dsqlsim.report.PooledState;
-import dsqlsim.confirm.StateRun;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import dsqlsim.confirm.StateRun;
 import dsqlsim.evidence.ShareTest.RunSample;
 import dsqlsim.render.narrative.HarmText;
 import dsqlsim.report.AbortSample;
@@ -17,16 +13,20 @@ import dsqlsim.report.EffectDetail;
 import dsqlsim.report.Extent;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FailureHarm;
+import dsqlsim.report.MissedLimit;
 import dsqlsim.report.OutageEvidence.DecidingWait;
+import dsqlsim.report.PooledState;
 import dsqlsim.report.RunDoubt;
 import dsqlsim.report.SettledState;
 import dsqlsim.report.SettledState.StateChange;
 import dsqlsim.report.SettledState.StateFigures;
 import dsqlsim.report.Verdict;
+import dsqlsim.report.VerdictRules;
 import dsqlsim.run.conclude.MeasuredOutage;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The part of a run's result that an assessment needs. Times are seconds.
@@ -108,7 +108,7 @@ public record CellMeasurement(
             FailedWork failed,
             DecidingWait waitedFor,
             RunDoubt importDoubt,
-StateRun states) {}
+            StateRun states) {}
 
     /**
      * The transactions that did not succeed.
@@ -249,13 +249,22 @@ StateRun states) {}
 
     /** Returns the measurement of a target with its pooled states. {@code unknown} is the reason for an unknown verdict on them. */
     CellMeasurement withStates(List<PooledState> states, List<MissedLimit> missed, String unknown, double seconds) {
-        Verdict own = VerdictRules.worst(states.stream().map(PooledState::verdict).toList());
+        Verdict own =
+                VerdictRules.worst(states.stream().map(PooledState::verdict).toList());
         Verdict overall = VerdictRules.worst(verdict, own);
         boolean decides = own != null && own != Verdict.MET;
         String reason = unknown != null ? unknown : decides && lacksPlace ? null : effect.unknown();
-        return new CellMeasurement(overall, rtoVerdict, rpoVerdict,
+        return new CellMeasurement(
+                overall,
+                rtoVerdict,
+                rpoVerdict,
                 effect.with(effect.rpo(), reason, effect.detail().withStates(states, missed)),
-                evidence, Math.max(duration, seconds), normal, sample, harm, lacksPlace && !decides);
+                evidence,
+                Math.max(duration, seconds),
+                normal,
+                sample,
+                harm,
+                lacksPlace && !decides);
     }
 
     /** Returns the pooled states of a target; none for a single run. */
@@ -335,7 +344,12 @@ StateRun states) {}
         if (part == ObjectivePart.RPO) {
             return rpoPasses;
         }
-        return (rtoVerdict == null || rtoVerdict == Verdict.MET) && (passes() || !rpoPasses || duplicated || !passes(ObjectivePart.ABORTS) || !passes(ObjectivePart.LATENCY));
+        return (rtoVerdict == null || rtoVerdict == Verdict.MET)
+                && (passes()
+                        || !rpoPasses
+                        || duplicated
+                        || !passes(ObjectivePart.ABORTS)
+                        || !passes(ObjectivePart.LATENCY));
     }
 
     /** Returns the figure of a limit as a number by which runs can be ranked. */

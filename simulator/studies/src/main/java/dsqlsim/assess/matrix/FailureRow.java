@@ -33,8 +33,8 @@ public record FailureRow(
         SystemFile.section(objectives, disruption.label())
                 .put("rto", objective.rtoNanos() < 0 ? null : TargetWriter.time(objective.rtoNanos()))
                 .put("rpo", objective.rpoNanos() < 0 ? null : TargetWriter.time(objective.rpoNanos()))
-.put("aborts", objective.settled().abortsText())
-.put("latency", objective.settled().latencyText());
+                .put("aborts", objective.settled().abortsText())
+                .put("latency", objective.settled().latencyText());
     }
 
     /** Returns the RTO objective in seconds; infinite without one. */

@@ -1,10 +1,10 @@
 package dsqlsim.assess.matrix;
-import dsqlsim.confirm.StateRun;
 
 import dsqlsim.assess.matrix.CellMeasurement.FailedWork;
 import dsqlsim.assess.matrix.CellMeasurement.NormalOperation;
 import dsqlsim.assess.matrix.CellMeasurement.RunEvidence;
 import dsqlsim.assess.matrix.FailureTarget.RunStyle;
+import dsqlsim.confirm.StateRun;
 import dsqlsim.diagnosis.ChanceQueueNote;
 import dsqlsim.diagnosis.DetectorNotes;
 import dsqlsim.diagnosis.OutageCause;
@@ -255,7 +255,9 @@ public final class MeasurementReader {
                 fault.dataLoss(),
                 style == RunStyle.RESTORE ? null : fault.findings().settled(),
                 countsFromRepair || scenario.workloads().size() == 1 ? null : downtimeByWorkload(),
-                MissedLimit.in(new DuplicateBan(scenario).judged(outcome), scale), null, waitOf(cause));
+                MissedLimit.in(new DuplicateBan(scenario).judged(outcome), scale),
+                null,
+                waitOf(cause));
     }
 
     private Map<String, Extent> downtimeByWorkload() {
@@ -392,7 +394,8 @@ public final class MeasurementReader {
                                 .map(RunDoubt::clause)
                                 .toList()),
                 waitOf(cause),
-                importDoubt(), StateRun.of(outcome));
+                importDoubt(),
+                StateRun.of(outcome));
     }
 
     private RunDoubt importDoubt() {

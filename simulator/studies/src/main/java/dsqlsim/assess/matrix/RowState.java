@@ -1,21 +1,21 @@
 package dsqlsim.assess.matrix;
-import dsqlsim.run.scale.RunFidelity;
+
 import dsqlsim.assess.matrix.FailureTarget.RunStyle;
 import dsqlsim.assess.matrix.TargetTrial.TargetRun;
-import java.util.Map;
-import dsqlsim.report.PooledState;
 import dsqlsim.confirm.StateFindings;
 import dsqlsim.confirm.StateRun;
 import dsqlsim.confirm.StateTest;
-
 import dsqlsim.evidence.CaseEvidence;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.CommitMeans;
 import dsqlsim.report.EffectDetail;
+import dsqlsim.report.PooledState;
 import dsqlsim.report.SettledState;
 import dsqlsim.report.SettledState.SettledStatus;
+import dsqlsim.run.scale.RunFidelity;
 import dsqlsim.words.FailureNames;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -73,7 +73,9 @@ final class RowState {
     /** Returns each workload's figures before and after the failure of a target. A lost zone or region gets a longer run if it needs one. */
     static List<PooledState> pooled(Trials trials, TargetTrial trial) {
         CellMeasurement measured = trial.measured();
-        if (!measured.states().isEmpty() || measured.effect() == null || trial.target().style() == RunStyle.RESTORE) {
+        if (!measured.states().isEmpty()
+                || measured.effect() == null
+                || trial.target().style() == RunStyle.RESTORE) {
             return measured.states();
         }
         List<TargetRun> runs = trial.runs().stream()
@@ -92,7 +94,8 @@ final class RowState {
     }
 
     private static List<PooledState> pooled(TargetTrial trial, List<TargetRun> runs, List<StateRun> further) {
-        Stream<StateRun> own = runs.stream().map(each -> each.measured().evidence().states());
+        Stream<StateRun> own =
+                runs.stream().map(each -> each.measured().evidence().states());
         return trial.statesIn(
                 new StateFindings(Stream.concat(own, further.stream()).toList(), Map.of(), 0));
     }

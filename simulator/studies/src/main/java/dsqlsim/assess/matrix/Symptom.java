@@ -1,7 +1,4 @@
 package dsqlsim.assess.matrix;
-import dsqlsim.measure.counts.StateSample;
-import java.util.Comparator;
-import dsqlsim.report.PooledState;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.assess.matrix.CellMeasurement.ObjectivePart;
@@ -9,12 +6,15 @@ import dsqlsim.assess.matrix.CellMeasurement.RunEvidence;
 import dsqlsim.assess.matrix.FailureTarget.RunStyle;
 import dsqlsim.diagnosis.OutageCause;
 import dsqlsim.fault.Disruption;
+import dsqlsim.measure.counts.StateSample;
 import dsqlsim.report.AssessmentResult.FailureEffect;
 import dsqlsim.report.OutageEvidence.DecidingWait;
+import dsqlsim.report.PooledState;
 import dsqlsim.report.Verdict;
 import dsqlsim.vocabulary.RecoveryPhase;
 import dsqlsim.words.FailureNames;
 import dsqlsim.workload.WorkloadSpec;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -217,7 +217,9 @@ public record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) 
         if (part.isOfState()) {
             // Retries determine the p99 once that share of the transactions needs one.
             return part == ObjectivePart.ABORTS
-                    || worstState().filter(each -> each.aborts() >= StateSample.TAIL).isPresent();
+                    || worstState()
+                            .filter(each -> each.aborts() >= StateSample.TAIL)
+                            .isPresent();
         }
         boolean unverified = !losesData() && effect().unknown() != null && effect().back() != null;
         return !evidence().hotTables().isEmpty()
@@ -272,7 +274,7 @@ public record Symptom(TargetTrial trial, ObjectivePart part, boolean diagnosed) 
     /** Returns true if the same target now misses a limit that it met. */
     public boolean isWorseIn(CellMeasurement after) {
         return Stream.of(ObjectivePart.values())
-.filter(each -> each != ObjectivePart.PLACEMENT)
+                .filter(each -> each != ObjectivePart.PLACEMENT)
                 .anyMatch(each -> trial.measured().passes(each) && !after.passes(each));
     }
 

@@ -1,12 +1,11 @@
 package dsqlsim.assess.matrix;
-import dsqlsim.assess.matrix.CellMeasurement.RunEvidence;
-import dsqlsim.report.EffectDetail;
-import dsqlsim.confirm.StateRun;
-import dsqlsim.confirm.StateTest;
 
 import dsqlsim.assess.matrix.CellMeasurement.NormalOperation;
+import dsqlsim.assess.matrix.CellMeasurement.RunEvidence;
 import dsqlsim.assess.matrix.FailureTarget.RunStyle;
 import dsqlsim.assess.matrix.TargetTrial.TargetRun;
+import dsqlsim.confirm.StateRun;
+import dsqlsim.confirm.StateTest;
 import dsqlsim.evidence.CaseRunner;
 import dsqlsim.evidence.FidelityLadder;
 import dsqlsim.evidence.FidelityLadder.LadderPurpose;
@@ -16,6 +15,7 @@ import dsqlsim.fault.Disruption;
 import dsqlsim.ledger.Settings;
 import dsqlsim.parallel.Tasks;
 import dsqlsim.refit.OperatorPolicy;
+import dsqlsim.report.EffectDetail;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult.RecoveryRange;
 import dsqlsim.report.Verdict;
@@ -180,7 +180,9 @@ public final class Trials {
                 .mapToDouble(each -> trial.target().atNanos() / 1e9 + each.seconds())
                 .reduce(shortest, Math::max);
         StateTest test = new StateTest(
-                cell, tasks, (request, seconds) -> states(trial.place().run(request).lasting(seconds)));
+                cell,
+                tasks,
+                (request, seconds) -> states(trial.place().run(request).lasting(seconds)));
         RunRequest first = trial.place().request(0);
         return trial.judging(screens ? test.screen(first, recovered) : test.judge(first, recovered));
     }

@@ -20,7 +20,8 @@ public final class NearerWitness implements Remedy {
         return symptom.system().witness() != null
                 && !symptom.losesData()
                 && symptom.isRegional()
-                && (symptom.part().isOfState() || symptom.effect().degradation() != null
+                && (symptom.part().isOfState()
+                        || symptom.effect().degradation() != null
                         || symptom.spentOn(RecoveryPhase.CONTENTION, RecoveryPhase.SATURATION, RecoveryPhase.CATCH_UP));
     }
 

@@ -160,7 +160,8 @@ class RealSettingTest {
                 3,
                 null,
                 null,
-                null, null);
+                null,
+                null);
         CellMeasurement measured =
                 new CellMeasurement(Verdict.MISSED, Verdict.MISSED, Verdict.MISSED, effect, evidence, 9e3, null, null);
         return system.failures().stream()
