@@ -67,14 +67,15 @@ record DecidingCase(
         }
         return others.stream()
                 .filter(this::isNotable)
-                .filter(each ->
-                        fault == null || (each.isAboutFaults() && (each.fault() == null || each.fault() == fault)))
+                .filter(each -> fault == null
+                        || (each.isAboutFaults()
+                                && (each.fault() == null || each.fault().id().equals(fault.id()))))
                 .limit(1)
                 .toList();
     }
 
     private boolean isNotable(LimitRow row) {
-        return row.used() > 0 && (row == deciding || row.used() >= NOTABLE_USE);
+        return row.used() > 0 && (row.equals(deciding) || row.used() >= NOTABLE_USE);
     }
 
     /** Returns the figure before the faults, if it is beyond the bound of a missed limit on the time after them. */

@@ -98,7 +98,7 @@ public record FirstScreen(
         return limits.stream()
                 .filter(each -> limit.equals(each.id()) && each.isMissed())
                 .findFirst()
-                .map(each -> each == deciding
+                .map(each -> each.equals(deciding)
                         ? title
                         : LimitRows.joined(
                                 each.figure().label() + ": " + each.figure().value() + each.against(),

@@ -104,13 +104,14 @@ public final class Gist {
         List<HeadlinePart> all = harms(chosen);
         for (LimitRow row : figuresToState(chosen)) {
             if (all.stream()
-                    .noneMatch(each -> each.limit != null && (each.limit == row || isSameFigure(each.limit, row)))) {
+                    .noneMatch(
+                            each -> each.limit != null && (each.limit.equals(row) || isSameFigure(each.limit, row)))) {
                 all.add(limited(chosen, row));
             }
         }
         all.addAll(rises(chosen));
         all.add(new HeadlinePart(Harm.NONE, testedElsewhere(chosen)));
-        all.sort(Comparator.comparing((HeadlinePart each) -> !(each.isUnmet() && each.limit == chosen.deciding()))
+        all.sort(Comparator.comparing((HeadlinePart each) -> !(each.isUnmet() && each.limit.equals(chosen.deciding())))
                 .thenComparing(each -> !each.isUnmet())
                 .thenComparing(HeadlinePart::harm));
         all.add(all.isEmpty() || !all.getFirst().isUnmet() ? all.size() : 1, new HeadlinePart(Harm.NONE, seeds));
@@ -357,7 +358,7 @@ public final class Gist {
                                 && Figures.duration(each.value()).equals(Figures.duration(outage.seconds())))
                 .orElse(null);
         String repair = PassCondition.waitsForRepair(judged) && outage.isTotal() && (limit == null || limit.isUnmet())
-                ? " Service did not return before the fault ended."
+                ? " The outage lasted at least as long as the fault."
                 : "";
         return new HeadlinePart(
                 Harm.ofOutage(outage.isTotal()),

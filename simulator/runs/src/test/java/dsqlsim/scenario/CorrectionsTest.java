@@ -99,7 +99,7 @@ class CorrectionsTest {
 
     @Test
     void aMetricAmongObjectivesGetsAValidExpectation() {
-        for (String metric : List.of("abort-rate", "availability", "latency")) {
+        for (String metric : List.of("throughput", "availability")) {
             String error = errors(file("top", "objectives: {region: {" + metric + ": 1}}"))
                     .get(0);
             String example = error.substring(error.indexOf("expect: [" + metric), error.length() - 1);

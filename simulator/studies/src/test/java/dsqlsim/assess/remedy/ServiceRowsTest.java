@@ -166,7 +166,11 @@ class ServiceRowsTest {
     @Test
     @Tag("slow")
     void aStoppedApplicationIsBackAfterItsTrafficSwitch() {
-        SystemFile system = system(GLOBAL, "timeout: 2s, application: {standby: us-east-2}", "region: {rto: 60s}", "");
+        SystemFile system = system(
+                GLOBAL,
+                "timeout: 2s, application: {standby: us-east-2}",
+                "region: {rto: 60s}",
+                "application.keep-alive: 0s");
         Symptom symptom = symptom(system, "app-outage");
         assertThat(symptom.trial().target().operations()).isEmpty();
         assertThat(verdictWith(new FasterTrafficSwitch(), symptom)).isEqualTo(Verdict.MET);

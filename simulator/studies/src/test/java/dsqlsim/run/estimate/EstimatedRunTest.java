@@ -375,7 +375,8 @@ class EstimatedRunTest {
                 "10; [{lock: main(1..5)}, {work: 10ms}]; MET; false",
                 "90000; [{lock: main(1..5)}, {work: 3s}]; MET; true",
                 "10; [{lock: main(1..5)}, {work: 5ms}, {work: 3s, when: 'random(1, 9000) <= 1'}]; MET; true",
-                "90000; [{lock: main(1..5)}, {read: main(1), times: 3000}]; UNKNOWN; false"
+                "90000; [{lock: main(1..5)}, {read: main(1), times: 3000}]; MET; true",
+                "90000; [{lock: main(1..5)}, {work: 900ms}]; UNKNOWN; false"
             })
     void aPassNeedsEachTypeThatWorksWithLocksInTheSamples(int weight, String steps, Verdict verdict, boolean whole)
             throws InvalidScenario {
