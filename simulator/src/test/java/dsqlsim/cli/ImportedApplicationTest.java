@@ -89,6 +89,7 @@ class ImportedApplicationTest {
                 file.toString(),
                 "--set=" + OneSeed.OVERRIDE,
                 "--set=duration=260s",
+                "--set=application.keep-alive=60s",
                 "--set=workload.0.arrivals=1/s",
                 "--set=objectives={rto: 4m}"));
         arguments.addAll(

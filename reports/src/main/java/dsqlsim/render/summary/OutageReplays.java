@@ -48,7 +48,8 @@ record OutageReplays(DecidingCase chosen, WorstOutage outage) {
         return chosen.needsShorterOutage()
                 && !replay.open()
                 && replay.seconds() < WorstCase.outage(outage.time())
-                && replay.set().keySet().stream().allMatch(REAL_SETTINGS.asMatchPredicate());
+                && replay.set().keySet().stream()
+                        .allMatch(each -> REAL_SETTINGS.matcher(each).matches());
     }
 
     /** Returns the replays of a tested cause. For a withheld cause, they are those of the first wait that was refuted. */

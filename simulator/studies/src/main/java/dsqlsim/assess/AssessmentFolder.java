@@ -251,7 +251,7 @@ public final class AssessmentFolder {
     private static boolean hasOnlyOwnPaths(AssessmentFiles files) {
         return files.scenarios().keySet().stream()
                 .allMatch(each -> each.equals(AssessmentFiles.REMEDIED)
-                        || each.matches("(cells|designs|remedies|margins)/[a-z0-9_-]+\\.yaml"));
+                        || each.matches("(cells|cells/targets|designs|remedies|margins)/[a-z0-9_-]+\\.yaml"));
     }
 
     /**

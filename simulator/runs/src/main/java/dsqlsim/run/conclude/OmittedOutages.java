@@ -85,7 +85,7 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
         boolean awaited = Stream.concat(
                         Stream.of(fault.healed()), fault.windows().stream().map(FaultWindow::healed))
                 .anyMatch(each -> each != null && (inUse || isDownAt(fault, each)));
-        if (!awaited || !has(fault, Outage.class::isInstance) || !time.isMissingFrom(run.stated())) {
+        if (!awaited || !has(fault, OmittedOutages::cutsPower) || !time.isMissingFrom(run.stated())) {
             return List.of();
         }
         double checked = run.stated()
@@ -141,6 +141,10 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
                         "lower the load balancer's client keep-alive, and state it as " + KEEP_ALIVE,
                         Math.min(keepAlive, end(fault) - moved.at())))
                 .orElse(List.of());
+    }
+
+    private static boolean cutsPower(Action action) {
+        return action instanceof Outage;
     }
 
     private Stream<SystemEvent> during(FaultResult fault, String type) {
@@ -250,8 +254,7 @@ record OmittedOutages(FinishedRun run, List<SystemEvent> events) {
                         || during(fault, EventTypes.ZONE_REMOVED).anyMatch(this::removesOwnZone))
                 && has(
                         fault,
-                        each -> each.disruption() == Disruption.ZONE
-                                && (each instanceof Outage || each instanceof Partition));
+                        each -> each.disruption() == Disruption.ZONE && (cutsPower(each) || each instanceof Partition));
     }
 
     /** Returns true if the load balancer that stopped using a zone is in its workload's own region. */
