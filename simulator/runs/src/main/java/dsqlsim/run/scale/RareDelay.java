@@ -2,7 +2,7 @@ package dsqlsim.run.scale;
 
 import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.expression.Expression.Literal;
-import dsqlsim.fault.Impair;
+import dsqlsim.fault.FaultTraits;
 import dsqlsim.random.Distribution;
 import dsqlsim.scenario.Scenario;
 import dsqlsim.workload.ArrivalsSpec;
@@ -65,12 +65,9 @@ public final class RareDelay {
     private boolean isInDatabase() {
         List<Distribution> delays = new ArrayList<>(scenario.settings().overriddenDistributions());
         scenario.network().forEach(each -> delays.add(each.delay()));
-        scenario.faults().forEach(each -> {
-            if (each.action() instanceof Impair impair) {
-                delays.add(impair.impairment().delay());
-                delays.add(impair.impairment().jitter());
-            }
-        });
+        scenario.faults().stream()
+                .flatMap(each -> FaultTraits.impairment(each.action()).stream())
+                .forEach(each -> delays.addAll(List.of(each.delay(), each.jitter())));
         return delays.stream()
                 .anyMatch(each -> each.median() < marginNanos
                         && isLong(longestNanos(each, SAMPLES_PER_REQUEST), (double) each.median()));
