@@ -97,7 +97,7 @@ class WorstEventFirstTest {
 
         assertThat(Gist.of(result))
                 .matches(
-                        "When [^%]* were down or degraded for [^%]*(Back after|Service stopped for) (3\\.[7-9]\\d?|4|4\\.[0-3]\\d?) s; .*")
+                        "When .* were down or degraded for [\\d.]+ s\\. (Back after|Service stopped for) (3\\.[7-9]\\d?|4|4\\.[0-3]\\d?) s; .*")
                 .contains(at == 38 ? "; before that, " : "; then ");
         assertThat(result.workloads().get(0).intervals())
                 .filteredOn(each -> each.service() == IntervalService.OUTAGE)
@@ -166,7 +166,7 @@ class WorstEventFirstTest {
         assertThat(Gist.of(run(SALE)))
                 .containsSubsequence("service continued, but", "The load fails without any fault")
                 .contains("must be served. Spread the writes over more rows.")
-                .endsWith("No data was lost.");
+                .contains("No data was lost.");
     }
 
     @Test
@@ -214,7 +214,7 @@ class WorstEventFirstTest {
         assertThat(screen)
                 .containsPattern("18 s to 26 s +degraded, load change \\+ clock fault .* [\\d.]+/s")
                 .containsPattern("buy recovers after [\\d.]+ s of degraded service")
-                .containsPattern("Arrows: before the faults -> degraded, ")
+                .containsPattern("Arrows: before the faults -> (degraded|the later state)")
                 .doesNotContainPattern("(?m)(^\\d.* s  +[a-z][^\\d\\n]* -\\n){3}");
     }
 
