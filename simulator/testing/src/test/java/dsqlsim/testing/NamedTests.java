@@ -9,12 +9,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.EngineFilter;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TagFilter;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
@@ -25,6 +28,7 @@ public final class NamedTests {
     static final int FAILED = 1;
     static final int NO_TEST_RAN = 3;
     private static final int STACK_FRAMES = 8;
+    private static final int MESSAGE_LINES = 12;
 
     private NamedTests() {}
 
@@ -45,7 +49,7 @@ public final class NamedTests {
         listed("excludedGroups").ifPresent(tags -> request.filters(TagFilter.excludeTags(tags)));
 
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
-        LauncherFactory.create().execute(request.build(), listener);
+        LauncherFactory.create().execute(request.build(), listener, new FailureNotice(out));
         TestExecutionSummary summary = listener.getSummary();
         summary.printFailuresTo(out, STACK_FRAMES);
         out.printf(
@@ -64,6 +68,21 @@ public final class NamedTests {
         return Optional.ofNullable(System.getProperty(property))
                 .filter(value -> !value.isBlank())
                 .map(value -> List.of(value.split(",", -1)));
+    }
+
+    /** Names each failure at once, because the summary of a long run comes late. */
+    private record FailureNotice(PrintWriter out) implements TestExecutionListener {
+        @Override
+        public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+            if (result.getStatus() == TestExecutionResult.Status.FAILED) {
+                String name = test.getSource().orElse(null) instanceof MethodSource source
+                        ? source.getClassName() + "#" + source.getMethodName()
+                        : test.getDisplayName();
+                String cause = result.getThrowable().map(Throwable::toString).orElse("");
+                out.println("FAILED " + name + ": "
+                        + cause.strip().lines().limit(MESSAGE_LINES).collect(Collectors.joining("\n  ")));
+            }
+        }
     }
 
     private record Selection(String className, Pattern method) {
