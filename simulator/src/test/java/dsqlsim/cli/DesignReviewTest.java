@@ -331,7 +331,11 @@ class DesignReviewTest {
         assertThat(printed.replaceAll("\\s+", " "))
                 .contains("Recommended: dsql. Only it meets the objectives, if the application retries conflicts");
         assertThat(Stream.of(0, 1, 2).map(each -> "/designs/" + each + "/assessment/cells"))
-                .map(each -> json("r.json").at(each).findValuesAsString("verdict"))
+                .map(each -> json("r.json")
+                        .at(each)
+                        .valueStream()
+                        .map(cell -> cell.get("verdict").asString())
+                        .toList())
                 .containsExactly(
                         List.of("met", "missed", "missed"),
                         List.of("met", "missed", "missed"),

@@ -57,7 +57,12 @@ class GrowthTest {
 
     @Test
     void faultsThatEachCauseAnOutage() throws Exception {
-        assertLinear(6, RUN + " --html @a.html", n -> faults(n, 45, "for: 5s, pause: {role: writer}"));
+        // The replays end with the longest outage, so it comes first at both sizes.
+        String fault = "{at: %ds, for: %ds, pause: {role: writer}}";
+        assertLinear(
+                6,
+                RUN + " --html @a.html",
+                n -> scenario(45 * n + 20, AURORA, LIGHT, list(n, i -> fault.formatted(10 + 45 * i, i == 0 ? 7 : 5))));
     }
 
     @Test

@@ -9,6 +9,7 @@ import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.FaultResult.ObjectiveResult;
 import dsqlsim.report.LimitResult;
+import dsqlsim.report.OccurredFaults;
 import dsqlsim.report.Requirement;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.RunVerdict;
@@ -53,8 +54,8 @@ public final class JUnitReport {
         result.expectations()
                 .forEach(each -> cases.add(ofMiss(summary, StatedLimit.expectation(each.text()), of(result, each))));
         result.faults().forEach(fault -> cases.addAll(of(result, summary, fault)));
-        result.limits().stream()
-                .filter(limit -> limit.isOfAbsentFault(result.faults()))
+        new OccurredFaults(result.faults())
+                .absentOf(result.limits())
                 .forEach(limit -> cases.add(ofAbsentFault(result, limit)));
         result.safety().stream()
                 .filter(check -> check.verdict() != SafetyVerdict.NOT_PROMISED || VerdictRules.isFailure(check))

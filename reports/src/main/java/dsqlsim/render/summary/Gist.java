@@ -12,6 +12,7 @@ import dsqlsim.report.Downtime;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultDetail.FailingLoad;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.OccurredFaults;
 import dsqlsim.report.OutageWithoutFault;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
@@ -187,11 +188,12 @@ public final class Gist {
 
     /** Says that a limit passes on the evidence of other seeds, if the shown run did not test its fault. */
     private static String testedElsewhere(DecidingCase chosen) {
+        OccurredFaults occurred = new OccurredFaults(chosen.run().faults());
         return chosen.limits().stream()
                 .filter(each -> each.limit() != null
                         && each.figure().status() == PassStatus.PASS
                         && hasOtherRuns(chosen.result()))
-                .filter(each -> each.limit().isOfAbsentFault(chosen.run().faults())
+                .filter(each -> occurred.lacks(each.limit().limit())
                         || (each.fault() != null && each.fault().noEffect() != null))
                 .map(_ -> "The pass rests on other seeds, in which a fault had an effect.")
                 .filter(_ -> WorstOutage.hadNoEffect(chosen.run(), chosen.run().faults())

@@ -11,6 +11,7 @@ import dsqlsim.report.FaultResult;
 import dsqlsim.report.Limit;
 import dsqlsim.report.LimitCase;
 import dsqlsim.report.LimitResult;
+import dsqlsim.report.OccurredFaults;
 import dsqlsim.report.OutageWithoutFault;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.Requirement;
@@ -109,18 +110,16 @@ public final class LimitRows {
             rows.add(withoutFault(RunFigures.RTO, MetricName.RTO, down));
             rows.add(withoutFault(RunFigures.RPO, MetricName.RPO, lost));
         }
-        result.limits().stream()
-                .filter(each -> each.isOfAbsentFault(run.faults()))
-                .forEach(each -> {
-                    MetricKey key = key(each);
-                    Headline absent = new Headline(
-                            Words.capitalized(MetricWords.name(result, key)),
-                            key.label(),
-                            "not tested",
-                            "the fault did not occur in this run",
-                            Tone.UNSURE);
-                    rows.add(row(absent, Figures.value(each.bound(), each.unit()), each, null, null, Verdict.MET));
-                });
+        new OccurredFaults(run.faults()).absentOf(result.limits()).forEach(each -> {
+            MetricKey key = key(each);
+            Headline absent = new Headline(
+                    Words.capitalized(MetricWords.name(result, key)),
+                    key.label(),
+                    "not tested",
+                    "the fault did not occur in this run",
+                    Tone.UNSURE);
+            rows.add(row(absent, Figures.value(each.bound(), each.unit()), each, null, null, Verdict.MET));
+        });
     }
 
     private static LimitRow withoutFault(String label, MetricName name, String value) {

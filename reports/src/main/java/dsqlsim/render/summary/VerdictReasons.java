@@ -5,6 +5,7 @@ import dsqlsim.render.narrative.Story;
 import dsqlsim.report.Comparison;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.LimitResult;
+import dsqlsim.report.OccurredFaults;
 import dsqlsim.report.OlderReasons;
 import dsqlsim.report.OutageWithoutFault;
 import dsqlsim.report.PassStatus;
@@ -76,12 +77,14 @@ public final class VerdictReasons {
         reasons.addAll(uncovered(result));
         reasons.addAll(expectations(result, Verdict.MISSED::equals));
         reasons.addAll(figures.failedObjectives(false));
-        result.limits().stream()
-                .filter(each -> each.isOfAbsentFault(result.faults()) && each.verdict() == Verdict.UNKNOWN)
-                .filter(_ -> result.replications().count() <= 1) // Another run can have had the fault.
-                .map(each -> "Objective not verified: the fault " + each.limit().subject() + " did not occur.")
-                .distinct()
-                .forEach(reasons::add);
+        new OccurredFaults(result.faults())
+                .absentOf(result.limits()).stream()
+                        .filter(each -> each.verdict() == Verdict.UNKNOWN)
+                        .filter(_ -> result.replications().count() <= 1) // Another run can have had the fault.
+                        .map(each -> "Objective not verified: the fault "
+                                + each.limit().subject() + " did not occur.")
+                        .distinct()
+                        .forEach(reasons::add);
         reasons.addAll(expectations(result, Verdict.UNKNOWN::equals));
         StudySummary runs = result.replications().summary();
         if (runs != null

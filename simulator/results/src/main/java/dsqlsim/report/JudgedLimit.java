@@ -21,13 +21,11 @@ public record JudgedLimit(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Extent extent) {
 
     /** Returns a limit of one run. */
-    static JudgedLimit of(LimitResult limit, List<FaultResult> faults) {
+    static JudgedLimit of(LimitResult limit, OccurredFaults faults) {
         LimitForm kind = limit.limit().kind();
         return new JudgedLimit(
                 limit.with(limit.verdict(), null),
-                faults.stream()
-                        .filter(each -> (kind == LimitForm.RTO || kind == LimitForm.RPO)
-                                && each.id().equals(limit.limit().subject()))
+                faults.judgedBy(limit.limit()).stream()
                         .map(FailureHarm::of)
                         .map(kind == LimitForm.RTO ? FailureHarm::downtime : FailureHarm::dataAtRisk)
                         .reduce(Extent::max)

@@ -97,18 +97,13 @@ public record LimitResult(
         return bound != null && LimitComparator.of(comparison).holds(figure, bound);
     }
 
-    /** Returns true for the objective of a fault that a run never injected. Only this record has its verdict. */
-    public boolean isOfAbsentFault(List<FaultResult> faults) {
-        return limit.isOfAbsentFault(faults);
-    }
-
     /** Returns this record with the verdict and the figure that its expectation or its fault shows. */
-    LimitResult asIn(List<ExpectationResult> expectations, List<FaultResult> faults) {
+    LimitResult asIn(List<ExpectationResult> expectations, OccurredFaults faults) {
         Double figure = expectations.stream()
                 .filter(each -> objective && each.text().equals(limit.subject()))
                 .findFirst()
                 .map(each -> each.worst() == null ? each.value() : each.worst())
                 .orElse(null);
-        return isOfAbsentFault(faults) ? this : with(limit.verdictIn(expectations, faults, List.of()), figure);
+        return faults.lacks(limit) ? this : with(limit.verdictIn(expectations, faults, List.of()), figure);
     }
 }

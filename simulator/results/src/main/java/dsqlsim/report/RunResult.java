@@ -156,7 +156,7 @@ public record RunResult(
                 .filter(each -> each.limit().equals(limit))
                 .findFirst()
                 .map(LimitResult::verdict)
-                .orElseGet(() -> limit.verdictIn(expectations, faults, workloads));
+                .orElseGet(() -> limit.verdictIn(expectations, new OccurredFaults(faults), workloads));
     }
 
     /** Returns the run that the first screen shows. */

@@ -260,6 +260,7 @@ public final class RunResultBuilder {
     }
 
     public RunResult build() {
+        OccurredFaults occurred = new OccurredFaults(faults);
         return new RunResult(
                 format,
                 scenario,
@@ -288,7 +289,7 @@ public final class RunResultBuilder {
                 baseline,
                 doubts,
                 confirmation,
-                limits.stream().map(each -> each.asIn(expectations, faults)).toList(),
+                limits.stream().map(each -> each.asIn(expectations, occurred)).toList(),
                 cases,
                 decidingRun);
     }

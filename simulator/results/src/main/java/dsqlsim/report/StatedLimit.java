@@ -2,9 +2,7 @@ package dsqlsim.report;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import dsqlsim.report.FaultResult.ObjectiveResult;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,29 +39,18 @@ public record StatedLimit(
         return new StatedLimit(LimitForm.EXPECTATION, text);
     }
 
-    /** Returns true for one half of the objective of a fault that a run never injected. */
-    public boolean isOfAbsentFault(List<FaultResult> faults) {
-        return (kind == LimitForm.RTO || kind == LimitForm.RPO)
-                && faults.stream().noneMatch(each -> each.id().equals(subject));
-    }
-
     /** Returns the verdict that a run has on this limit; null if the run did not judge it. */
     public @Nullable Verdict verdictIn(
-            List<ExpectationResult> expectations, List<FaultResult> faults, List<WorkloadResult> workloads) {
+            List<ExpectationResult> expectations, OccurredFaults faults, List<WorkloadResult> workloads) {
         return switch (kind) {
-            case RTO -> ofFault(faults, VerdictRules::rtoVerdict);
-            case RPO -> ofFault(faults, VerdictRules::rpoVerdict);
+            case RTO -> VerdictRules.worst(faults.judgedBy(this), VerdictRules::rtoVerdict);
+            case RPO -> VerdictRules.worst(faults.judgedBy(this), VerdictRules::rpoVerdict);
             case EXPECTATION ->
                 VerdictRules.worst(expectations.stream()
                         .filter(each -> each.text().equals(subject))
                         .map(ExpectationResult::verdict)
                         .toList());
-            case COVERAGE -> VerdictRules.hasUncoveredHarm(faults, workloads) ? Verdict.MISSED : Verdict.MET;
+            case COVERAGE -> VerdictRules.hasUncoveredHarm(faults.all(), workloads) ? Verdict.MISSED : Verdict.MET;
         };
-    }
-
-    private @Nullable Verdict ofFault(List<FaultResult> faults, Function<ObjectiveResult, Verdict> half) {
-        return VerdictRules.worst(
-                faults.stream().filter(each -> each.id().equals(subject)).toList(), half);
     }
 }

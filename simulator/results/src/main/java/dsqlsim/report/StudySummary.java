@@ -157,6 +157,7 @@ public record StudySummary(
                 : RunStatus.valueOf(PassStatus.of(verdict).name());
         Double rto = limit(faults, ObjectiveResult::rto);
         Double rpo = limit(faults, ObjectiveResult::rpo);
+        OccurredFaults occurred = new OccurredFaults(faults);
         return new StudySummary(
                 status,
                 1,
@@ -175,7 +176,7 @@ public record StudySummary(
                 faults.stream().anyMatch(Outages::isCloseCall),
                 DuplicateCommits.in(workloads),
                 null,
-                limits.stream().map(each -> JudgedLimit.of(each, faults)).toList());
+                limits.stream().map(each -> JudgedLimit.of(each, occurred)).toList());
     }
 
     /** Summarizes a result of any release. */

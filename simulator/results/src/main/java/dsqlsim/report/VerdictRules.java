@@ -195,18 +195,16 @@ public final class VerdictRules {
     /** By the id of each fault that a run never injected, the verdicts on its objective. */
     public static Map<String, ObjectiveResult> absentObjectives(List<LimitResult> limits, List<FaultResult> faults) {
         Map<String, ObjectiveResult> all = new LinkedHashMap<>();
-        for (LimitResult each : limits) {
-            if (each.isOfAbsentFault(faults)) {
-                ObjectiveResult known =
-                        all.getOrDefault(each.limit().subject(), ObjectiveResult.stated(null, null, null, null));
-                boolean rto = each.limit().kind() == LimitForm.RTO;
-                all.put(
-                        each.limit().subject(),
-                        withVerdicts(
-                                known,
-                                rto ? each.verdict() : known.rtoVerdict(),
-                                rto ? known.rpoVerdict() : each.verdict()));
-            }
+        for (LimitResult each : new OccurredFaults(faults).absentOf(limits)) {
+            ObjectiveResult known =
+                    all.getOrDefault(each.limit().subject(), ObjectiveResult.stated(null, null, null, null));
+            boolean rto = each.limit().kind() == LimitForm.RTO;
+            all.put(
+                    each.limit().subject(),
+                    withVerdicts(
+                            known,
+                            rto ? each.verdict() : known.rtoVerdict(),
+                            rto ? known.rpoVerdict() : each.verdict()));
         }
         return all;
     }
@@ -243,10 +241,8 @@ public final class VerdictRules {
 
     /** Combines the objectives of the faults that a run never injected. */
     static Verdict ofAbsentFaults(List<LimitResult> limits, List<FaultResult> faults) {
-        return worst(limits.stream()
-                .filter(each -> each.isOfAbsentFault(faults))
-                .map(LimitResult::verdict)
-                .toList());
+        return worst(new OccurredFaults(faults)
+                .absentOf(limits).stream().map(LimitResult::verdict).toList());
     }
 
     static RunVerdict runVerdict(boolean violated, Verdict verdict) {

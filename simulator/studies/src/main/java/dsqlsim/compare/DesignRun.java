@@ -10,7 +10,9 @@ import dsqlsim.refit.Port;
 import dsqlsim.report.ExpectationResult;
 import dsqlsim.report.FailureHarm;
 import dsqlsim.report.FaultResult;
+import dsqlsim.report.Limit;
 import dsqlsim.report.ObservedOutages;
+import dsqlsim.report.OccurredFaults;
 import dsqlsim.report.RunAccount;
 import dsqlsim.report.RunAccount.RunEffect;
 import dsqlsim.report.RunResult;
@@ -75,8 +77,7 @@ record DesignRun(
 
         /** Returns true if a fault with an objective is not among those that occurred in a run. */
         boolean lacksFault(List<FaultResult> occurred) {
-            return strike.scenario().limits().stream()
-                    .anyMatch(each -> each.id().isOfAbsentFault(occurred));
+            return strike.scenario().limits().stream().map(Limit::id).anyMatch(new OccurredFaults(occurred)::lacks);
         }
 
         Task inFull() {

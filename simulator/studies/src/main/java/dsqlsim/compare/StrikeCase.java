@@ -16,6 +16,7 @@ import dsqlsim.parallel.Tasks;
 import dsqlsim.report.Extent.ExtentKind;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Limit;
+import dsqlsim.report.OccurredFaults;
 import dsqlsim.report.RunShare;
 import dsqlsim.report.Verdict;
 import dsqlsim.report.VerdictRules;
@@ -97,7 +98,7 @@ record StrikeCase(
                 .toList();
         return scenario.limits().stream()
                 .map(Limit::id)
-                .filter(each -> each.isOfAbsentFault(occurred))
+                .filter(new OccurredFaults(occurred)::lacks)
                 .findFirst()
                 .map(each -> tested.unverified("the fault " + each.subject() + " did not occur; raise 'duration'"))
                 .orElse(tested);

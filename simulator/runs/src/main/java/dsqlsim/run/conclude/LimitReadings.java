@@ -8,6 +8,7 @@ import dsqlsim.report.FaultResult;
 import dsqlsim.report.Limit;
 import dsqlsim.report.LimitEvidence;
 import dsqlsim.report.MeasuredRange;
+import dsqlsim.report.OccurredFaults;
 import dsqlsim.report.RunResult.RunVerdict;
 import dsqlsim.report.SafetyResult;
 import dsqlsim.report.StatedLimit;
@@ -35,6 +36,7 @@ record LimitReadings(
     /** {@code others} has the evidence on the limits that no injected fault's objective states. */
     RunLimits all(List<LimitEvidence> others, List<SafetyResult> safety) {
         CertainLimits certain = new CertainLimits(run, faults);
+        OccurredFaults occurred = new OccurredFaults(faults);
         List<LimitReading> all = new ArrayList<>();
         for (FaultResult fault : faults) {
             for (Limit half : Limit.ofObjective(fault)) {
@@ -43,7 +45,11 @@ record LimitReadings(
                         : MeasuredRange.exactly(fault.dataLoss().seconds());
                 Double least = Double.isFinite(range.least()) ? (Double) range.least() : null;
                 all.add(new LimitReading(
-                        half.id(), verdict(half.id()), figure(half, least, range), certain.contains(half), null));
+                        half.id(),
+                        verdict(half.id(), occurred),
+                        figure(half, least, range),
+                        certain.contains(half),
+                        null));
             }
         }
         Scenario scenario = run.scenario();
@@ -54,7 +60,7 @@ record LimitReadings(
                 && !(scenario.objectives().isEmpty()
                         && scenario.failureObjectives().isEmpty())) {
             all.add(new LimitReading(
-                    StatedLimit.COVERAGE, verdict(StatedLimit.COVERAGE), null, certain.coverage(), null));
+                    StatedLimit.COVERAGE, verdict(StatedLimit.COVERAGE, occurred), null, certain.coverage(), null));
         }
         for (LimitEvidence each : others) {
             Limit limit = each.limit();
@@ -78,8 +84,8 @@ record LimitReadings(
         return new RunLimits(run.system().events(), run.endNanos() / 1e9, all, otherwiseMet);
     }
 
-    private @Nullable Verdict verdict(StatedLimit limit) {
-        return limit.verdictIn(List.of(), faults, workloads);
+    private @Nullable Verdict verdict(StatedLimit limit, OccurredFaults occurred) {
+        return limit.verdictIn(List.of(), occurred, workloads);
     }
 
     /** Returns the bad samples of a share or a percentile of a steady state; otherwise null. */

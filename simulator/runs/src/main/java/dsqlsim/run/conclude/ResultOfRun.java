@@ -19,6 +19,7 @@ import dsqlsim.report.Limit;
 import dsqlsim.report.LimitEvidence;
 import dsqlsim.report.LimitResult;
 import dsqlsim.report.MeasuredRange;
+import dsqlsim.report.OccurredFaults;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.RunResult.AssumptionUse;
 import dsqlsim.report.RunResult.RegionResult;
@@ -234,9 +235,10 @@ public final class ResultOfRun {
         CertainLimits certain = new CertainLimits(of, faults);
         BiFunction<Limit, Verdict, LimitResult> listed = (limit, verdict) ->
                 LimitResult.of(limit, verdict, verdict == Verdict.MET && !of.isDriven() && certain.contains(limit));
+        OccurredFaults occurred = new OccurredFaults(faults);
         Stream<LimitResult> ofFaults = faults.stream()
                 .flatMap(each -> Limit.ofObjective(each).stream())
-                .map(each -> listed.apply(each, each.id().verdictIn(List.of(), faults, List.of())));
+                .map(each -> listed.apply(each, each.id().verdictIn(List.of(), occurred, List.of())));
         Stream<LimitResult> others = Stream.concat(absent.stream(), expected.stream())
                 .map(each -> listed.apply(each.limit(), each.verdict()));
         return Stream.concat(ofFaults, others).toList();
