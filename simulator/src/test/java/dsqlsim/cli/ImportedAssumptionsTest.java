@@ -377,6 +377,13 @@ class ImportedAssumptionsTest {
         assertThat(open(imported(template, BASE, value)).contains("one-zone")).isEqualTo(isOpen);
     }
 
+    @Test
+    void aFunctionInheritsItsSubnets() throws IOException {
+        String template = naming(GLOBAL) + "Globals: {Function: {VpcConfig: {SubnetIds: [a]}}}";
+        assertThat(open(imported(naming(GLOBAL), BASE, ""))).doesNotContain("one-zone");
+        assertThat(open(imported(template, BASE, ""))).contains("one-zone");
+    }
+
     @ParameterizedTest
     @CsvSource({"AvailabilityZone: us-east-1a, true", "SubnetId: a, true", "SubnetId: !Ref B, false"})
     void singleServersNeedTwoZonesTogether(String second, boolean isOpen) throws IOException {
@@ -390,17 +397,21 @@ class ImportedAssumptionsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            !Ref Hidden                      | Serverless |                                          | writer=UNKNOWN reader=PASS
-            !Ref Hidden                      | Serverless | --value=Api@us-east-1.endpoint=us-east-1 | writer=PASS
-            !GetAtt Cluster.Endpoint.Address | Serverless |                                          | writer=PASS
-            !Ref Hidden                      | Lambda     |                                          | writer=PASS
+            !Ref Hidden                      | Events: {Call: {Type: Api}}    | false |                                          | writer=UNKNOWN reader=PASS
+            !Ref Hidden                      | Events: {Call: {Type: Api}}    | false | --value=Api@us-east-1.endpoint=us-east-1 | writer=PASS
+            !GetAtt Cluster.Endpoint.Address | Events: {Call: {Type: Api}}    | false |                                          | writer=PASS
+            !Ref Hidden                      | Timeout: 3                     | false |                                          | writer=PASS
+            !Ref Hidden                      | Timeout: 3                     | true  |                                          | writer=UNKNOWN
+            !Ref Hidden                      | VpcConfig: {SubnetIds: [a, b]} | false |                                          | writer=UNKNOWN
+            !Ref Hidden                      | VpcConfig: {SubnetIds: [a, b]} | false | --value=Api@us-east-1.endpoint=us-east-1 | writer=PASS
             """)
-    void anUnknownEndpointCanBeThatOfOneInstance(String host, String service, String value, String verdicts)
-            throws IOException {
+    void anUnknownEndpointCanBeThatOfOneInstance(
+            String host, String function, boolean isPublic, String value, String verdicts) throws IOException {
         String template = naming(host)
                 .replace("GlobalClusterIdentifier: shop, ", "")
-                .replace("Serverless", service)
-                .replace(service.equals("Lambda") ? "Events: {Call: {Type: Api}}, " : "<none>", "");
+                .replace("Serverless", function.startsWith("Events") ? "Serverless" : "Lambda")
+                .replace("Events: {Call: {Type: Api}}", function)
+                .replace("db.r6g.large", "db.r6g.large, PubliclyAccessible: " + isPublic);
         List<Object> arguments = new ArrayList<>(List.of(
                 "cloudformation",
                 Files.writeString(folder.resolve("stack.yaml"), template) + "@us-east-1",

@@ -162,19 +162,26 @@ public final class CloudFormationReader {
         }
     }
 
-    /** Returns a resource's properties. A function of SAM inherits the variables of the section {@code Globals}. */
+    /** Returns a resource's properties. A function of SAM inherits the variables and the subnets of the section {@code Globals}. */
     private static JsonNode withGlobals(TemplateStack stack, JsonNode resource) {
         JsonNode properties = resource.path("Properties");
-        if (resource.path("Type").asString("").equals("AWS::Serverless::Function")
-                && properties instanceof ObjectNode own
-                && stack.section("Globals").at("/Function/Environment/Variables") instanceof ObjectNode shared) {
+        if (!resource.path("Type").asString("").equals("AWS::Serverless::Function")
+                || !(properties instanceof ObjectNode own)) {
+            return properties;
+        }
+        JsonNode globals = stack.section("Globals").path("Function");
+        ObjectNode all = own.objectNode().setAll(own);
+        if (globals.at("/Environment/Variables") instanceof ObjectNode shared) {
             ObjectNode variables = own.objectNode().setAll(shared);
             own.at("/Environment/Variables")
                     .properties()
                     .forEach(each -> variables.set(each.getKey(), each.getValue()));
-            return own.objectNode().setAll(own).set("Environment", variables);
+            all.set("Environment", variables);
         }
-        return properties;
+        if (globals.has("VpcConfig") && own.findValue("SubnetIds") == null) {
+            all.set("VpcConfig", globals.get("VpcConfig"));
+        }
+        return all;
     }
 
     /** Returns true for a custom resource or a pipeline that deploys a template. */

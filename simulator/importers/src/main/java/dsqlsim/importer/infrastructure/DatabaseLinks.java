@@ -329,10 +329,13 @@ final class DatabaseLinks {
                 .toList();
     }
 
-    /** A function without any other part of an application counts as a tool. */
+    /** A function without any other part of an application is a tool if it cannot reach the database's instances. */
     private boolean isTool(CloudResource user) {
         return user.kind() == ResourceKind.FUNCTION
                 && unproven.contains(user)
+                && !user.get("subnets").isPresent()
+                && sketch.inventory.all().stream()
+                        .noneMatch(each -> each.get("publicly_accessible").mayBe("true"))
                 && sketch.inventory.all().stream().noneMatch(ApplicationResources::isHost);
     }
 
