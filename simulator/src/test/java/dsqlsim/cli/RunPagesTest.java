@@ -84,10 +84,10 @@ class RunPagesTest {
                 .doesNotHaveDuplicates()
                 .contains(ANCHORS.split("\\s+", -1))
                 .containsAll(found("href=\"#([^\"]+)\"", page));
-        String card = found("<li data-metric=\"abort-rate\"(.*)", page).get(0);
-        assertThat(card).contains("hot: ");
+        String laterAborts = found("(?s)>hot\\s.*?data-column=\"Abort rate\">[^<]*→ ([0-9.]+ %)", page)
+                .getFirst();
         assertThat(page.substring(page.indexOf("id=\"states\""), page.indexOf("id=\"part-recovery\"")))
-                .contains(">" + found("([0-9.]+ %)<", card).get(0) + " (");
+                .contains(">" + laterAborts + " (");
     }
 
     @Test
@@ -109,7 +109,7 @@ class RunPagesTest {
         assertThat(index).contains("2 scenarios: 1 FAIL, 1 PASS", "objective 1 s, FAIL");
         assertThat(found("href=\"([^\"]+)\"", index)).containsExactly("calm/report.html", "faults/report.html");
         String page = Files.readString(folder.resolve("faults/report.html"));
-        assertThat(found(">(?:RTO|RPO|Abort rate)[^<]*</a><span class=\"value\"(>[^<]+<)", page))
+        assertThat(found(">(?:RTO|RPO|Abort rate)[^<]*</a>\\s*</td>\\s*<td[^>]*><span class=\"strong\"(>[^<]+<)", page))
                 .hasSizeGreaterThanOrEqualTo(3)
                 .allMatch(index::contains);
     }

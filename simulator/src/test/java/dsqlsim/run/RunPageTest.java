@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.kit.Dsqlsim;
 import dsqlsim.render.page.HtmlReport;
+import dsqlsim.render.summary.FirstScreen;
 import dsqlsim.report.Browser;
 import dsqlsim.report.RunResult;
 import dsqlsim.report.Timeline.Series;
@@ -12,6 +13,7 @@ import dsqlsim.report.WorkloadResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -47,6 +49,13 @@ class RunPageTest {
     }
 
     @Test
+    void anOpenOutageIsNotComparedWithThatOfAnotherRegion() {
+        assertThat(FirstScreen.of(result, List.of()).cause())
+                .contains("Phases so far")
+                .doesNotContain("down longer");
+    }
+
+    @Test
     void thePlottedFailuresAddUpToTheFailedRequests() {
         assertThat(result.workloads().get(0).transactions().gaveUp()).isPositive();
         for (WorkloadResult workload : result.workloads()) {
@@ -66,17 +75,17 @@ class RunPageTest {
     @Test
     @Tag("external")
     @Tag("long")
-    void theFirstScreenHasTheFaultsTheLoadTheHotRowAndTheCards(@TempDir Path folder) throws IOException {
+    void theAnswerFitsTheScreenAndTheSetupHasTheFaultsTheLoadAndTheHotRow(@TempDir Path folder) throws IOException {
         Path page = Files.writeString(folder.resolve("page.html"), HtmlReport.render(result));
         try (Browser browser = Browser.start()) {
             open(browser, page, 1280);
             assertThat(browser.driver.findElement(By.id("setup")).getText())
                     .containsSubsequence("us-east-1a", "2 more", "30/s", "10/s", "5/s", "campaign(1) causes");
-            for (String selector : new String[] {"#setup", "[data-metric=rto]"}) {
-                Rectangle box =
-                        browser.driver.findElement(By.cssSelector(selector)).getRect();
-                assertThat(box.y + box.height).as(selector).isLessThanOrEqualTo(900);
-            }
+            Rectangle answer = browser.driver.findElement(By.id("answer")).getRect();
+            assertThat(answer.y + answer.height).isLessThanOrEqualTo(900);
+            assertThat(browser.driver.findElements(By.cssSelector("#answer .scroll")))
+                    .hasSize(2)
+                    .allMatch(each -> each.getDomProperty("scrollWidth").equals(each.getDomProperty("clientWidth")));
             assertThat(browser.driver.findElement(By.id("inputs")).getText())
                     .contains("us-east-1c")
                     .doesNotContain("30/s");

@@ -150,10 +150,11 @@ final class CaseCause {
         return large.isEmpty() ? "" : " It also includes " + Words.listed(large) + ".";
     }
 
-    /** Names the phases in which the outages of two regions differ most, if one is clearly shorter. */
+    /** Names the phases in which the outages of two regions differ most, if both ended and one is clearly shorter. */
     private static Optional<String> otherRegion(WorstOutage outage) {
         RecoveryTime longest = outage.time();
         return outage.fault().rto().stream()
+                .filter(_ -> !Outages.isOpen(longest))
                 .filter(each -> !each.region().equals(longest.region())
                         && each.operation().equals(longest.operation()))
                 .filter(each ->
