@@ -377,6 +377,24 @@ class ImportedAssumptionsTest {
         assertThat(open(imported(template, BASE, value)).contains("one-zone")).isEqualTo(isOpen);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Permission | FunctionName: !Ref Job, Principal: secretsmanager.amazonaws.com    | false
+            Permission | FunctionName: !Ref Job, Principal: events.amazonaws.com            | true
+            Function   | Environment: {Variables: {HOST: !GetAtt Cluster.Endpoint.Address}} | true
+            """)
+    void onlyTheRotationOfASecretIsKnownToServeNoUsers(String type, String properties, boolean isOpen)
+            throws IOException {
+        String template = DATABASE.replace("GlobalClusterIdentifier: shop, ", "") + """
+                  Job: {Type: AWS::Lambda::Function, Properties: {VpcConfig: {SubnetIds: [a]}}}
+                  Other: {Type: AWS::Lambda::%s, Properties: {%s}}
+                """.formatted(type, properties);
+        Path file = Files.writeString(folder.resolve("stack.yaml"), template);
+
+        assertThat(open(InfrastructureRun.of("cloudformation", file + "@us-east-1")))
+                .isEqualTo(isOpen ? List.of("one-zone", "unverified-endpoint") : List.of());
+    }
+
     @Test
     void aFunctionInheritsItsSubnets() throws IOException {
         String template = naming(GLOBAL) + "Globals: {Function: {VpcConfig: {SubnetIds: [a]}}}";

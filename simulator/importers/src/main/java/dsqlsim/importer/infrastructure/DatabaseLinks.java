@@ -51,7 +51,8 @@ final class DatabaseLinks {
                     .flatMap(each -> ownPeer(hosts.usedBy(each), region).stream())
                     .toList();
             users.get(region).stream()
-                    .filter(each -> hosts.usedBy(each).isEmpty() && (named.isEmpty() || !unproven.contains(each)))
+                    .filter(each -> hosts.usedBy(each).isEmpty())
+                    .filter(each -> named.isEmpty() || !unproven.contains(each) || reachesInstances(each))
                     .forEach(hidden::add);
             // A service that only reads does not show where the others write.
             List<NamedEndpoint> writers = named.stream()
@@ -98,12 +99,7 @@ final class DatabaseLinks {
                 .toList();
         List<CloudResource> functions = in(region, ResourceKind.FUNCTION);
         List<CloudResource> served = Stream.concat(
-                        in(region, ResourceKind.FUNCTION_PERMISSION).stream()
-                                .filter(each -> each.get("principal")
-                                        .comparable()
-                                        .orElse("")
-                                        .matches("(apigateway|elasticloadbalancing)\\..*|\\*"))
-                                .flatMap(each -> named(each.get("function_name"), functions).stream()),
+                        calledBy("(apigateway|elasticloadbalancing)\\..*|\\*", region),
                         functions.stream().filter(DatabaseLinks::hasApiEvent))
                 .toList();
         List<CloudResource> serving =
@@ -119,13 +115,23 @@ final class DatabaseLinks {
         if (!serving.isEmpty() || !groups.isEmpty()) {
             return Stream.concat(serving.stream(), machines).toList();
         }
+        List<CloudResource> rotations = calledBy("secretsmanager\\..*", region).toList();
         List<CloudResource> all = Stream.concat(in(region, ResourceKind.TASK).stream(), functions.stream())
+                .filter(each -> each.get("endpoint").isPresent() || !rotations.contains(each))
                 .toList();
         all.stream().filter(each -> !each.get("endpoint").isPresent()).forEach(unproven::add);
         List<CloudResource> possible = Stream.concat(all.stream(), machines).toList();
         return possible.isEmpty()
                 ? near.stream().filter(ApplicationResources::isHost).limit(1).toList()
                 : possible;
+    }
+
+    /** Returns the functions that a service may invoke. {@code principal} is a pattern for its name. */
+    private Stream<CloudResource> calledBy(String principal, String region) {
+        List<CloudResource> functions = in(region, ResourceKind.FUNCTION);
+        return in(region, ResourceKind.FUNCTION_PERMISSION).stream()
+                .filter(each -> each.get("principal").comparable().orElse("").matches(principal))
+                .flatMap(each -> named(each.get("function_name"), functions).stream());
     }
 
     private static boolean hasApiEvent(CloudResource function) {
@@ -333,10 +339,14 @@ final class DatabaseLinks {
     private boolean isTool(CloudResource user) {
         return user.kind() == ResourceKind.FUNCTION
                 && unproven.contains(user)
-                && !user.get("subnets").isPresent()
-                && sketch.inventory.all().stream()
-                        .noneMatch(each -> each.get("publicly_accessible").mayBe("true"))
+                && !reachesInstances(user)
                 && sketch.inventory.all().stream().noneMatch(ApplicationResources::isHost);
+    }
+
+    private boolean reachesInstances(CloudResource user) {
+        return user.get("subnets").isPresent()
+                || sketch.inventory.all().stream()
+                        .anyMatch(each -> each.get("publicly_accessible").mayBe("true"));
     }
 
     /** An unknown endpoint can be that of one instance. */
