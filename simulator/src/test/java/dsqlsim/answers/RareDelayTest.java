@@ -77,9 +77,19 @@ class RareDelayTest {
             false | transactions: {writes: 1} | settings: {engine.connect-time: 'lognormal(p50 20ms, p99 150ms)'}
             true  | transactions: {reads: 1}, connections: {pool: 4} | settings: {engine.connect-time: 'mix(99% 20ms, 1% 9s)'}
             true  | transactions: {writes: 1} | settings: {aurora.persist: 'mix(99.99% 1ms, 0.01% 9s)'}
+            true  | transactions: {writes: 1} | settings: {network.zone: 'mix(99.99999% 25ms, 0.00001% 40s)', measure.served-within: 20ms}
+            true  | RARE, keys: {space: 10000000} | settings: {engine.max-connections: 20}
+            true  | transactions: [{name: a, weight: 9999, reads: 1}, {name: b, inserts: 60000}] | settings: {engine.row-time: 100us, engine.capacity: 2}
+            false | transactions: [{name: a, weight: 9999, reads: 1}, {name: b, inserts: 60000}] | settings: {engine.row-time: 100us}
+            false | RARE, keys: {space: 10000000} | settings: {engine.capacity: 2}
+            true  | transactions: [{name: a, weight: 9999, steps: [{references: shop(1)}]}, {name: b, steps: [{lock: shop(1)}, {work: 40s}]}] | tables: {shop: {key: [1..9]}}
+            false | transactions: [{name: a, weight: 9999, steps: [{references: shop(1)}]}, {name: b, steps: [{references: shop(1)}, {work: 40s}]}] | tables: {shop: {key: [1..9]}}
+            true  | transactions: [{name: a, weight: 9999, writes: 1}, {name: b, reads: 1, work: 40s}], keys: {space: 9} | LOCKING_READS
+            false | transactions: [{name: a, weight: 9999, writes: 1}, {name: b, reads: 1, work: 40s}], keys: {space: 9} |
             """)
     void onlyADelayThatCanBlockOthersRulesOutCopies(boolean blocks, String load, String rest) throws Exception {
-        String text = SYSTEM.formatted(1000, load.replace("RARE", RARE_WORK), rest == null ? "" : rest);
+        String text = SYSTEM.formatted(1000, load.replace("RARE", RARE_WORK), rest == null ? "" : rest)
+                .replace("LOCKING_READS", "isolation: serializable\nsettings: {engine.serializable: shared-locks}");
         Scenario scenario = ScenarioReader.read("a.yaml", text, List.of());
         String reason = blocks ? RareDelay.CLAUSE : null;
         assertThat(new SteadyConditions(scenario).whyUnsampled(scenario.durationNanos()))

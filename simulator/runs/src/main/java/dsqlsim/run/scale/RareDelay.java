@@ -4,11 +4,13 @@ import dsqlsim.architecture.Architecture.Family;
 import dsqlsim.expression.Expression.Literal;
 import dsqlsim.fault.FaultTraits;
 import dsqlsim.fault.Impair.Impairment;
+import dsqlsim.ledger.AcuRange;
 import dsqlsim.ledger.Preset;
 import dsqlsim.ledger.Settings;
 import dsqlsim.random.Distribution;
 import dsqlsim.scenario.FailoverLatency;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.vocabulary.ConnectionLimit;
 import dsqlsim.workload.Script.StepSpec;
 import dsqlsim.workload.WorkloadSpec;
 import dsqlsim.workload.WorkloadSpec.TransactionSpec;
@@ -45,13 +47,15 @@ public final class RareDelay {
     /** An upper estimate of the samples that one request takes from a delay of the network or of a server. */
     private static final double SAMPLES_PER_REQUEST = 100;
 
-    /** Requests can queue after the loss of one connection if at most this many are spare. */
+    /** Requests can queue after the loss of one connection or processor if at most this many are spare. */
     private static final double FEW_CONNECTIONS = 5;
 
     /** Long requests can overlap by chance, so the use of a pool peaks this many standard deviations above its mean. */
     private static final double PEAK_DEVIATIONS = 4;
 
     private final Scenario scenario;
+    private final Settings settings;
+    private final boolean dsql;
     private final List<TimedLoad> loads;
     private final double rate;
     private final double marginNanos;
@@ -61,6 +65,8 @@ public final class RareDelay {
 
     private RareDelay(Scenario scenario) {
         this.scenario = scenario;
+        settings = scenario.settings().remembering(); // On a copy, no setting counts as used.
+        dsql = scenario.topology().design().family() == Family.DSQL;
         marginNanos = (double) LatencyMargin.strictestNanos(scenario);
         loads = IntStream.range(0, scenario.workloads().size())
                 .mapToObj(TimedLoad::new)
@@ -74,7 +80,7 @@ public final class RareDelay {
         return rule.isInDatabase() || rule.isInTransactions();
     }
 
-    /** All requests share the links and servers. A delay that is usually long is a timer, which every copy samples. */
+    /** All requests share the links and servers. */
     private boolean isInDatabase() {
         List<Distribution> delays = new ArrayList<>();
         scenario.settings().overriddenDistributions().forEach((id, delay) -> {
@@ -85,9 +91,8 @@ public final class RareDelay {
         scenario.network().forEach(each -> delays.add(each.delay()));
         impairments().forEach(each -> delays.addAll(List.of(each.delay(), each.jitter())));
         return delays.stream()
-                .anyMatch(each -> each.median() < marginNanos
-                        && longestNanos(each, SAMPLES_PER_REQUEST)
-                                > Math.max(marginNanos, UNUSUAL_FACTOR * (double) each.median()));
+                .anyMatch(each -> longestNanos(each, SAMPLES_PER_REQUEST)
+                        > Math.max(marginNanos, UNUSUAL_FACTOR * (double) each.median()));
     }
 
     /** Returns false for the delays that hold up no other request, and for the timers of a recovery. */
@@ -96,14 +101,13 @@ public final class RareDelay {
             return loads.stream().anyMatch(each -> each.spareConnections() <= FEW_CONNECTIONS);
         }
         if (id.endsWith("lag")) {
-            Settings settings = scenario.settings().remembering();
             return !settings.text("aurora-global.write-forwarding").equals("off")
                     || settings.overridden("aurora-global.db-rpo");
         }
         return id.startsWith("network.") || DEFAULTS.distribution(id).median() < SHORTEST_TIMER_NANOS;
     }
 
-    /** A transaction delays other requests only through its connection and its locks. DSQL takes no locks. */
+    /** A transaction delays other requests only through its connection, its processor and its locks. DSQL takes no locks. */
     private boolean isInTransactions() {
         double usualNanos = loads.stream()
                 .flatMapToDouble(load -> load.spec.transactions().stream().mapToDouble(load::usualNanos))
@@ -112,6 +116,9 @@ public final class RareDelay {
         double lockedNanos = 0;
         for (TimedLoad load : loads) {
             for (TransactionSpec type : load.spec.transactions()) {
+                if (load.occupiesProcessors(type)) {
+                    return true;
+                }
                 double nanos = load.blockingNanos(type);
                 if (nanos <= usualNanos + marginNanos) {
                     continue;
@@ -119,14 +126,17 @@ public final class RareDelay {
                 if (load.spareConnections() <= FEW_CONNECTIONS * burstSize(type)) {
                     return true;
                 }
-                if (RowContention.claims(type)) {
+                if (RowContention.claims(type) || readsLock()) {
                     lockedNanos = Math.max(lockedNanos, nanos);
                 }
             }
         }
-        return lockedNanos > 0
-                && scenario.topology().design().family() != Family.DSQL
-                && RowContention.peakClaimsPerSecond(scenario) * lockedNanos / 1e9 >= 1;
+        return lockedNanos > 0 && !dsql && RowContention.peakClaimsPerSecond(scenario) * lockedNanos / 1e9 >= 1;
+    }
+
+    private boolean readsLock() {
+        return scenario.isolation() == Scenario.Isolation.SERIALIZABLE
+                && settings.text("engine.serializable").equals("shared-locks");
     }
 
     private double longestNanos(Distribution delay, double samplesPerRequest) {
@@ -202,6 +212,16 @@ public final class RareDelay {
             return (longestNanos(type.work(), 1) + database) * Math.ceil(burstSize(type) / concurrent);
         }
 
+        /** Returns true if a transaction, or a burst of them, keeps a large part of a server's processors for long. */
+        boolean occupiesProcessors(TransactionSpec type) {
+            double processors = !dsql && AcuRange.of(settings).isPresent()
+                    ? 1
+                    : settings.number(dsql ? "query-processor.capacity" : "engine.capacity");
+            double nanos = latency.databaseNanos(type.statements(), type.writes(), 0);
+            return processors <= FEW_CONNECTIONS * burstSize(type)
+                    && nanos * Math.ceil(burstSize(type) / processors) > marginNanos;
+        }
+
         /** Returns true if a copy can lack the type or most of its steps. It then cannot show how a fault lengthens them. */
         private boolean isRare(TransactionSpec type) {
             return type.weight() * ratePerWeight < RARE_RATE * Math.max(1, rate / ScaleModel.LIGHT_RATE)
@@ -224,7 +244,8 @@ public final class RareDelay {
         /** Each client of a closed loop waits for its own request, so their number limits the connections too. */
         double spareConnections() {
             int clients = spec.arrivals().clients();
-            if (clients > 0 && clients <= spec.connections().pool()) {
+            double pool = Math.min(spec.connections().pool(), settings.number(ConnectionLimit.NUMBER.setting(dsql)));
+            if (clients > 0 && clients <= pool) {
                 return clients;
             }
             double busy = 0;
@@ -233,7 +254,7 @@ public final class RareDelay {
                         work(type, _ -> true).mapToDouble(Distribution::mean).sum();
                 busy += type.weight() * ratePerWeight * (usualDatabaseNanos(type) + workNanos) / 1e9;
             }
-            return spec.connections().pool() - busy - PEAK_DEVIATIONS * Math.sqrt(busy);
+            return pool - busy - PEAK_DEVIATIONS * Math.sqrt(busy);
         }
     }
 }

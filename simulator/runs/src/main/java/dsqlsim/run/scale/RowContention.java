@@ -34,6 +34,8 @@ public final class RowContention {
     /** Chance can give any row fewer sampled claims than this. */
     private static final int BUSY_ROW_SAMPLES = 8;
 
+    private static final int SHARED = 2;
+
     /** By workload and type. */
     final List<List<TypeContention>> types = new ArrayList<>();
 
@@ -128,13 +130,17 @@ public final class RowContention {
             type.meanRowsWritten += (double) plan.writes() / type.plans.size();
             for (int i = 0; i < plan.newFrom; i++) {
                 if (isExclusive(plan, i)) {
-                    double[] claims = claimsByRow.computeIfAbsent(plan.rows[i], row -> new double[2]);
-                    claims[0] += type.ratePerPlan;
-                    if (++claims[1] >= BUSY_ROW_SAMPLES) {
-                        busiestRowClaimsPerSecond = Math.max(busiestRowClaimsPerSecond, claims[0]);
-                    }
+                    count(claimsByRow.computeIfAbsent(plan.rows[i], row -> new double[4]), 0, type);
                 }
             }
+        }
+    }
+
+    /** A row has the rate and the number of its exclusive claims, and from {@link #SHARED} on those of the claims that they block. */
+    private void count(double[] claims, int from, TypeContention type) {
+        claims[from] += type.ratePerPlan;
+        if (++claims[from + 1] >= BUSY_ROW_SAMPLES) {
+            busiestRowClaimsPerSecond = Math.max(busiestRowClaimsPerSecond, claims[from]);
         }
     }
 
@@ -142,13 +148,16 @@ public final class RowContention {
         return plan.mode(index) != RowMode.NONE && plan.mode(index) != RowMode.KEY_SHARE;
     }
 
-    private static void meet(
+    private void meet(
             TypeContention type, Map<Integer, double[]> claimsByRow, boolean readsConflict, Keyspace keyspace) {
         List<TableSpec> tables = keyspace.specs();
         for (Plan plan : type.plans) {
             for (int i = 0; i < plan.newFrom; i++) {
                 double[] claims = readsConflict || plan.mode(i) != RowMode.NONE ? claimsByRow.get(plan.rows[i]) : null;
                 int own = isExclusive(plan, i) ? 1 : 0;
+                if (claims != null && own == 0) {
+                    count(claims, SHARED, type);
+                }
                 if (claims != null && claims[1] > own) {
                     type.claimsPerSecond += (claims[0] - own * type.ratePerPlan) / type.plans.size();
                     type.meetings++;
