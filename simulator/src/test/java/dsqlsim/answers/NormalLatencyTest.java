@@ -39,13 +39,71 @@ class NormalLatencyTest {
     void onlyTheFirstGrowthOfAPoolDoesNotCount(String connections, PassStatus status) {
         Dsqlsim system = Dsqlsim.yaml(DISTANT).set("workload.web.connections", connections);
 
-        assertThat(Judge.of(system.set("duration", "10m")
-                                .set("repeat", "1")
-                                .run()
-                                .result())
-                        .status())
-                .isEqualTo(status);
-        assertThat(Judge.of(system.run().result()).status()).isEqualTo(status);
+        assertThat(statusOfLongRun(system, "10m", "230ms")).isEqualTo(status);
+        assertThat(status(system)).isEqualTo(status);
+    }
+
+    /** Without a warm-up, the start of each run delays more than 1 % of its transactions. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {}                                 | dns   | PASS
+            {}                                 | proxy | PASS
+            {max-age: 0s}                      | proxy | FAIL
+            {pool: 12, fill: full}             | dns   | PASS
+            {pool: 6, fill: full}              | dns   | FAIL
+            {pool: 4, fill: full, wait: 400ms} | dns   | FAIL
+            """)
+    void theStartOfARunDecidesNothing(String connections, String driver, PassStatus status) {
+        Dsqlsim system = Dsqlsim.yaml(DISTANT.replace("5/s", "20/s").replace("230ms", "300ms"))
+                .set("warmup", "0s")
+                .set("aurora.driver", driver)
+                .set("workload.web.connections", connections);
+
+        assertThat(statusOfLongRun(system, "3m", "300ms")).isEqualTo(status);
+        assertThat(status(system)).isEqualTo(status);
+    }
+
+    /** One transaction in thirty finds its connection expired, but none does in a short run. */
+    @Test
+    void aRunThatEndsBeforeItsConnectionsExpireVerifiesNoTightLimit() {
+        Dsqlsim system = Dsqlsim.yaml(DISTANT.replace("5/s", "6/min"))
+                .set("duration", "2m")
+                .set("workload.web.connections.max-age", "5m");
+
+        assertThat(statusOfLongRun(system, "5h", "230ms")).isEqualTo(PassStatus.FAIL);
+        assertThat(status(system)).isEqualTo(PassStatus.UNKNOWN);
+        assertThat(status(system.set("duration", "15m"))).isEqualTo(PassStatus.FAIL);
+        assertThat(status(system.set("objectives.latency", "700ms"))).isEqualTo(PassStatus.PASS);
+        assertThat(status(system.set("workload.web.connections", "{max-age: 5m, pool: 5, fill: full}")))
+                .isEqualTo(PassStatus.PASS);
+    }
+
+    /** Once the allowance is used up, transactions must repeat their refused connections. */
+    @Test
+    void aRunThatEndsBeforeTheBurstAllowanceVerifiesNoLatency() {
+        Dsqlsim system = Dsqlsim.yaml("""
+                dsqlsim: 1
+                duration: 4s
+                topology: {architecture: dsql-single-region, regions: [us-east-1]}
+                workload: [{name: web, arrivals: 150/s, transactions: {reads: 1}, connections: {max-age: 0s}}]
+                objectives: {latency: 500ms}
+                """);
+
+        assertThat(status(system.set("duration", "40s"))).isEqualTo(PassStatus.FAIL);
+        assertThat(status(system)).isEqualTo(PassStatus.UNKNOWN);
+    }
+
+    /** An expectation counts every wait. */
+    private static PassStatus statusOfLongRun(Dsqlsim system, String duration, String limit) {
+        return status(system.set("duration", duration)
+                .set("warmup", "1m")
+                .set("repeat", "1")
+                .set("expect", "[latency.transaction.p99 <= " + limit + "]")
+                .set("objectives.latency", "1h"));
+    }
+
+    private static PassStatus status(Dsqlsim system) {
+        return Judge.of(system.run().result()).status();
     }
 
     @Test

@@ -23,7 +23,7 @@ final class EmptyStart {
     /** The attempts that hold a connection, and their highest number. Both have the weights of the real load. */
     private long busy;
 
-    private long mostBusy;
+    long mostBusy;
 
     void offered(Plan wanted) {
         long work = WorkloadProgress.workNanos(wanted);

@@ -61,12 +61,6 @@ public record BadSamples(BadSampleKind kind, AbortSample sample, double allowed,
         return new AbortSample(all.attempts(), Math.min(1, all.rate() / share), all.effectiveAttempts() * share);
     }
 
-    /** Returns these samples with another share of bad ones. */
-    public BadSamples withRate(double rate) {
-        return new BadSamples(
-                kind, new AbortSample(sample.attempts(), rate, sample.effectiveAttempts()), allowed, oneEpisode);
-    }
-
     /** A stall delays one request by the longest time, and otherwise only those that arrive while that request waits. */
     static boolean fitsOneStall(AbortSample slow, double longestSeconds, double limitSeconds, double periodSeconds) {
         double arrivals = slow.effectiveAttempts() * longestSeconds / periodSeconds;

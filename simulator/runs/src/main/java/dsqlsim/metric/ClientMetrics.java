@@ -102,7 +102,9 @@ final class ClientMetrics {
                     MetricName.valueOf("LATENCY_" + operation.name()),
                     operation.label() + " latency at the client"
                             + (operation == Operation.COMMIT ? ", for transactions that write or lock" : ""),
-                    part -> part.tally().latency(operation),
+                    part -> part.measures.inService
+                            ? part.tally().inService()
+                            : part.tally().latency(operation),
                     Argument.REGION_OR_WORKLOAD));
         }
         compare(all, "latency.read.p50", "read p50", Topic.READS);

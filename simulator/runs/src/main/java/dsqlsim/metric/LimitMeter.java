@@ -46,8 +46,8 @@ public record LimitMeter(Measures measures) {
     }
 
     private LimitEvidence figure(Limit limit) {
-        Double value = measures.value(limit.metric());
-        MeasuredRange range = measures.range(limit.metric());
+        Double value = measures.judging(limit).value(limit.metric());
+        MeasuredRange range = measures.judging(limit).range(limit.metric());
         boolean downtime = limit.kind() == MetricKind.DOWNTIME;
         boolean endless = value != null && value.isInfinite();
         // An outage that is too brief to have a value can still prove a miss.

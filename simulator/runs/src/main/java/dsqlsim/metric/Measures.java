@@ -15,6 +15,7 @@ import dsqlsim.report.SafetyResult;
 import dsqlsim.vocabulary.MetricKey;
 import dsqlsim.vocabulary.MetricName;
 import dsqlsim.vocabulary.MetricPeriod;
+import dsqlsim.vocabulary.MetricPeriod.PeriodType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +35,8 @@ public final class Measures {
 
     /** The factor on the tail of each percentile. */
     double tail = 1;
+    /** True if the latency omits the waits for the first growth of a pool. */
+    boolean inService;
 
     private record PhaseClients(Scope clients, int phase) {}
 
@@ -126,7 +129,17 @@ public final class Measures {
         Metric metric = MetricCatalog.of(limit.metric());
         // Times are whole nanoseconds, so this makes a time at a strict limit count against it.
         boolean strict = metric.unit() == Metric.Unit.DURATION && !limit.holds(limit.bound());
-        return metric.badSamples(part(limit.metric()), limit.bound() - (strict ? 1e-9 : 0));
+        return metric.badSamples(judging(limit).part(limit.metric()), limit.bound() - (strict ? 1e-9 : 0));
+    }
+
+    /** Returns the measures that judge a limit. An objective on normal operation describes a system that has long been in service. */
+    public Measures judging(Limit limit) {
+        if (!limit.ofState() || !limit.period().is(PeriodType.BEFORE)) {
+            return this;
+        }
+        Measures other = new Measures(recorder, safety, cost);
+        other.inService = true;
+        return other;
     }
 
     /** Returns these measures with other percentiles. With the factor 2, p99 stands for p98. */

@@ -81,13 +81,18 @@ public final class FailoverLatency {
             sum += weight * typeNanos(kind, roundTrip);
         }
         // A connection that is being opened also occupies its place in the pool.
-        double opening = mean(family == Family.DSQL ? "router.connect-time" : "engine.connect-time")
-                + settings.number("network.connect-round-trips") * roundTrip;
+        double opening = connectNanos(roundTrip);
         double attempt = sum / weights;
         return attempt
                 + opening
                         * Math.min(
                                 1, attempt / Math.max(1, workload.connections().maxAgeNanos()));
+    }
+
+    /** Returns the mean time to open a connection, given the round trip in nanoseconds. */
+    public double connectNanos(double roundTrip) {
+        return mean(family == Family.DSQL ? "router.connect-time" : "engine.connect-time")
+                + settings.number("network.connect-round-trips") * roundTrip;
     }
 
     private double typeNanos(int kind, double roundTrip) {

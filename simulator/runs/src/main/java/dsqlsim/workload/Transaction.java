@@ -152,7 +152,8 @@ final class Transaction extends Chain.ChainLink<Transaction> {
 
     void granted(Slot granted) {
         slot = granted;
-        attempt.coldPoolNanos += poolHadRoom && pool.isCold() ? at.now() - attempt.startedAt : 0;
+        attempt.ofColdPool = pool.isCold();
+        attempt.coldPoolNanos += poolHadRoom && attempt.ofColdPool ? at.now() - attempt.startedAt : 0;
         long validationNanos = at.spec().connections().policy().validationNanos();
         if (pool.validates(slot)) {
             // A test without a limit of its own is an ordinary request, which the timeout covers.

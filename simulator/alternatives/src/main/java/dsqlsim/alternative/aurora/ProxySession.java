@@ -24,6 +24,7 @@ final class ProxySession implements Client {
     private Connection backend;
 
     private boolean backendOpen;
+    private boolean lostBackend;
 
     /** The attempt whose BEGIN has not been answered; null if there is none. */
     private Attempt held;
@@ -114,6 +115,7 @@ final class ProxySession implements Client {
     private void closeBackend() {
         if (backend != null) {
             proxy.database.close(backend);
+            lostBackend = true;
         }
         backend = null;
         backendOpen = false;
@@ -178,6 +180,7 @@ final class ProxySession implements Client {
             backendOpen = true;
             backend.openedAt = proxy.world.now();
             if (held != null) {
+                held.coldPoolNanos += held.ofColdPool && !lostBackend ? proxy.world.now() - heldSinceNanos : 0;
                 borrow();
             }
         }

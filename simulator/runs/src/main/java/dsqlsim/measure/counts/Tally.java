@@ -42,8 +42,8 @@ public final class Tally {
     public final AbortBatches aborts = new AbortBatches();
 
     private final long[] outcomes = new long[OUTCOMES.length];
-    /** By operation, then the commits of read-only transactions. Statements exclude reads. Null without samples. */
-    private final Latency[] latencies = new Latency[OPERATIONS + 1];
+    /** By operation, then {@link #readOnlyCommits} and {@link #inService}. Statements exclude reads. Null without samples. */
+    private final Latency[] latencies = new Latency[OPERATIONS + 2];
 
     /** The errors by cause. */
     public final ErrorCounts errors = new ErrorCounts();
@@ -76,7 +76,16 @@ public final class Tally {
 
     /** Records the age of an operation that is unanswered at the end of the run. */
     public void recordOpen(Operation operation, long nanos, long weight, boolean late) {
-        own(operation.ordinal()).recordOpen(nanos, weight, late ? Latency.OpenWait.HANGING : Latency.OpenWait.ORDINARY);
+        Latency.OpenWait state = late ? Latency.OpenWait.HANGING : Latency.OpenWait.ORDINARY;
+        own(operation.ordinal()).recordOpen(nanos, weight, state);
+        if (operation == Operation.TRANSACTION) {
+            inService().recordOpen(nanos, weight, state);
+        }
+    }
+
+    /** The latency of transactions without their waits for the first growth of a pool. It is complete only before the faults. */
+    public Latency inService() {
+        return own(OPERATIONS + 1);
     }
 
     /** The commit latency of transactions that neither write nor lock. */

@@ -40,7 +40,8 @@ final class LatencyMargins {
         double bytesSeconds = secondsOfLargeRows(run.stated());
         List<Doubt> doubts = new ArrayList<>();
         for (Limit each : run.measuredLimits()) {
-            Double value = each.kind() == MetricKind.LATENCY ? measures.value(each.metric()) : null;
+            Double value =
+                    each.kind() == MetricKind.LATENCY ? measures.judging(each).value(each.metric()) : null;
             if (value == null || !each.holds(value)) {
                 continue;
             }

@@ -1,6 +1,5 @@
 package dsqlsim.run.conclude;
 
-import dsqlsim.measure.counts.StateSample;
 import dsqlsim.metric.BadSamples;
 import dsqlsim.metric.Measures;
 import dsqlsim.metric.Metric;
@@ -22,16 +21,10 @@ import dsqlsim.scenario.Scenario;
 import dsqlsim.vocabulary.MetricPeriod.PeriodType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads each limit on harm from a judged run. An expectation that demands an event or a harm describes one run, and is never confirmed. */
-record LimitReadings(
-        FinishedRun run,
-        Measures measures,
-        List<FaultResult> faults,
-        List<WorkloadResult> workloads,
-        Supplier<List<StateSample>> states) {
+record LimitReadings(FinishedRun run, Measures measures, List<FaultResult> faults, List<WorkloadResult> workloads) {
 
     /** {@code others} has the evidence on the limits that no injected fault's objective states. */
     RunLimits all(List<LimitEvidence> others, List<SafetyResult> safety) {
@@ -100,25 +93,7 @@ record LimitReadings(
                 ? null
                 : measures.badSamples(evidence.limit())
                         .filter(each -> each.allowed() > 0)
-                        .map(each -> inService(evidence.limit(), each))
                         .orElse(null);
-    }
-
-    /** An objective on normal operation ignores the growth of a cold pool, as in a study. A long or unfinished wait always counts. */
-    private BadSamples inService(Limit limit, BadSamples slow) {
-        if (slow.sample().rate() == 0
-                || !slow.oneEpisode()
-                || !limit.ofState()
-                || !limit.period().is(PeriodType.BEFORE)) {
-            return slow;
-        }
-        return states.get().stream()
-                .filter(each ->
-                        each.fault() == null && limit.metric().arguments().contains(each.workload()))
-                .findFirst()
-                .map(each -> each.slowerThan(limit.bound()))
-                .map(each -> slow.withRate(each.rate()))
-                .orElse(slow);
     }
 
     private static LimitFigure figure(Limit limit, @Nullable Double value, @Nullable MeasuredRange range) {

@@ -180,7 +180,7 @@ public final class ResultOfRun {
             trial.states = builder.stateSamples();
         }
         if (of.options().series() != null && of.options().series().confirmed()) {
-            trial.limits = new LimitReadings(of, measures, faults, workloads, builder::stateSamples)
+            trial.limits = new LimitReadings(of, measures, faults, workloads)
                     .all(Stream.concat(absent.stream(), evidence.stream()).toList(), safety);
         }
         return trial;

@@ -13,6 +13,7 @@ import dsqlsim.run.play.FinishedRun;
 import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.EventTypes;
 import dsqlsim.vocabulary.MetricKind;
+import dsqlsim.vocabulary.MetricName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,11 +84,12 @@ final class RunCaveatRules {
             case DATA_LOSS -> unfinishedRecovery(evidence);
             case COST -> unstatedSize(evidence.limit());
             case AVAILABILITY -> drainingAllowance();
+            case LATENCY ->
+                evidence.limit().name() == MetricName.LATENCY_TRANSACTION ? drainingAllowance() : Optional.empty();
             case DOWNTIME,
                     RECOVERY_STEP,
                     UNCERTAIN_COMMITS,
                     THROUGHPUT,
-                    LATENCY,
                     INTERNAL_WAIT,
                     ABORTS,
                     ANOMALIES,

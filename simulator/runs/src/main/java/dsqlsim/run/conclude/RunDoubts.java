@@ -29,6 +29,7 @@ record RunDoubts(FinishedRun run, ResultBuilder builder, Measures measures, RunR
         if (!run.isDriven()) {
             doubts.addAll(run.stated().doubts());
             doubts.addAll(new ConnectionWarnings(run).doubts());
+            doubts.addAll(new ExpiringConnections(run, measures).doubts());
             doubts.addAll(run.system().doubts());
             doubts.addAll(new OmittedOutages(run, builder.events()).doubts(faults));
             doubts.addAll(new LateRefusals(run, faults, () -> builder.withPeriods(workloads)).doubts());
