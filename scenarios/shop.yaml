@@ -43,6 +43,7 @@ workload:
 
 settings:
   application.health-check: uniform(7s, 12s)  # the load balancer checks every 5 s
+  application.keep-alive: 60s  # the load balancer closes users' connections after this time
 
 objectives:
   infrastructure: {rto: 60s, rpo: 0s}

@@ -272,7 +272,7 @@ class CauseReplayTest {
             orphaned-lock               | duration=460s                         | engine.keepalive = 360s       | unexplained
             orphaned-lock               | duration=150s                         | engine.keepalive = 360s       | fault to end
             cache-of-a-second-promotion | seed=1                                | found no single wait          | (aurora.dns-ttl
-            repair-ties-with-a-drain    | repeat=1                              | With                          | does not recover by itself
+            repair-ties-with-a-drain    | repeat=1                              | health.sustain = 10s          | does not recover by itself
             switch-without-a-database   | seed=1                                | fault to end, 380 s of 380 s  | traffic switch
             """)
     @Tag("long")

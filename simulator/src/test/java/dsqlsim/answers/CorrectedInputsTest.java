@@ -37,7 +37,7 @@ class CorrectedInputsTest {
     void aHarmlessFaultPassesWhileAQueueFills(int atSeconds) throws IOException {
         assertThat(answer("baseline-of-one-second", "run", "--no-checks", "--set", "faults.0.at=" + atSeconds + "s"))
                 .startsWith("PASS")
-                .contains("There was no outage.");
+                .containsIgnoringCase("There was no outage (limit 5 s).");
     }
 
     @ParameterizedTest
@@ -120,7 +120,7 @@ class CorrectedInputsTest {
     @Tag("long")
     void aDividedPacketLossHasTheOutageOfTheWhole(String faults) throws IOException {
         String loss = "impair: {between: [us-east-1, us-east-1], loss: 9%}";
-        String outage = "failed or were slow for 7.65 s";
+        String outage = "failed or were slow for 7.91 s";
         assertThat(answer("pause-of-a-packet-loss", "run", "--no-checks"))
                 .startsWith("FAIL")
                 .contains(outage);

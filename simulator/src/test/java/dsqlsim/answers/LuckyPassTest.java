@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dsqlsim.answers.GridCell.GridSystem;
+import dsqlsim.render.narrative.VerdictDoubt;
 import dsqlsim.render.summary.Gist;
 import dsqlsim.report.FaultResult.RecoveryTime;
 import dsqlsim.report.Outages;
@@ -46,7 +47,8 @@ class LuckyPassTest {
                                 .filter(each -> each > 45)
                                 .count()
                         / 20.0;
-                assertThat(Gist.of(result)).contains(passes ? "This is no PASS" : "have been un" + LUCKY, "--repeat");
+                assertThat(Gist.of(result) + VerdictDoubt.steps(result))
+                        .contains(passes ? "This is no PASS" : "have been un" + LUCKY, "--repeat");
             }
         }
         assertThat(predicted / finished).isCloseTo(missed / SEEDS, within(0.25));

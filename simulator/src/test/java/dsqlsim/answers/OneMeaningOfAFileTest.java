@@ -132,7 +132,9 @@ class OneMeaningOfAFileTest {
     void dsqlRetriesConflictsInEveryCommand() throws IOException {
         String text = GLOBAL.replace("    transactions:", "    keys: {space: 10}\n    transactions:")
                 + "faults: [{at: 20s, for: 1s, zone-outage: eu-west-2a}]\n";
-        String brief = text.replace("duration: 12m", "duration: 30s").replace("region: {rto: 10m}", "zone: {rto: 1m}");
+        String brief = text.replace("duration: 12m", "duration: 30s")
+                .replace("region: {rto: 10m}", "zone: {rto: 1m}")
+                .replace("settings:", "settings:\n  application.lost-node-time: 20s\n  application.start-time: 0s");
 
         JsonNode column = alternative(brief, "dsql", "zone");
         assertThat(column.get("verdict").asString()).isEqualTo("met");

@@ -20,9 +20,7 @@ class QualifiedAnswersTest {
                 topology: {architecture: dsql-single-region, regions: [us-west-2]}
                 workload: [{name: app, arrivals: 20/s, timeout: 10s, transactions: {reads: 2, writes: 1}}]
                 faults: [{id: f, at: 10s, for: 40s, disk: {role: journal, slow: x200}}]
-                """))
-                .containsIgnoringWhitespaces(
-                        "Cause No component is down, but shards lose their leaders while the fault lasts. Longest phase");
+                """)).containsIgnoringWhitespaces("Cause Elections fail repeatedly. Longest phase");
     }
 
     /** About 600 requests meet the fault, so 1 % of them are 6. */

@@ -56,11 +56,11 @@ class RemedyImportTest {
             GLOBAL rds.global_db_rpo=20 | region rto=5m | Remove the lag | rds.global_db_rpo=-1 | Aurora: rds.global |
             GLOBAL application | region rto=10m | Run a full | application=Always Route=Always | A second deployment |
             STANDBY MinSize=0 | region rto=10m | Keep the standby | MinSize=4 | The standby's minimum |
-            STANDBY TTL=900 | app-outage rto=5m | Lower the TTL | TTL=60 | Route 53: TTL |
-            STANDBY FailureThreshold=10 | app-outage rto=4m | Fail over after | FailureThreshold=3 | Route 53: FailureThreshold |
-            STANDBY | app-outage rto=115s | Check the | RequestInterval=10 | Route 53: RequestInterval |
-            STANDBY checks=RECOVERY_CONTROL | app-outage rto=4m | Switch users automatically, by DNS | checks=HTTPS | Route 53: failover | operator.decision-time=5m
-            STANDBY | app-outage rto=80s | Switch users automatically, by an | Accelerator=Always Route=Never FAST_CHECKS | Global Accelerator |
+            STANDBY TTL=900 | app-outage rto=5m | Lower the TTL | TTL=60 | Route 53: TTL | application.keep-alive=0s
+            STANDBY FailureThreshold=10 | app-outage rto=4m | Fail over after | FailureThreshold=3 | Route 53: FailureThreshold | application.keep-alive=0s
+            STANDBY | app-outage rto=115s | Check the | RequestInterval=10 | Route 53: RequestInterval | application.keep-alive=0s
+            STANDBY checks=RECOVERY_CONTROL | app-outage rto=4m | Switch users automatically, by DNS | checks=HTTPS | Route 53: failover | operator.decision-time=5m; application.keep-alive=0s
+            STANDBY | app-outage rto=80s | Switch users automatically, by an | Accelerator=Always Route=Never FAST_CHECKS | Global Accelerator | application.keep-alive=0s
             STANDBY | failback rto=10m | Let the load balancer end | client_keep_alive.seconds=60 | Application Load Balancer | aurora-global.endpoint=regional
             GLOBAL alarm=Away Period=300 EvaluationPeriods=3 | region rto=10m | Shorten the probe | Period=60 EvaluationPeriods=1 | CloudWatch: Period | RUNBOOK
             GLOBAL alarm | region rto=10m | Run the monitor outside | alarm=Away | The region of the probe | RUNBOOK
@@ -197,6 +197,8 @@ class RemedyImportTest {
             if (values.get("application").equals("Always")) {
                 arguments.add("--value=Servers@us-east-2.endpoint=global");
             }
+        } else if (values.containsKey("application")) {
+            arguments.add("--value=Servers@us-east-1.endpoint=us-east-1");
         }
         if (values.containsKey("alarm")) {
             // No template shows what a custom metric describes.

@@ -143,7 +143,7 @@ final class FirstPage {
         }
         FailureEffect effect = finding.effect();
         String part = AssessmentWords.workloadsDown(effect, false)
-                .filter(each -> finding.objective().equals("rto"))
+                .filter(_ -> finding.objective().equals("rto") && !sharesARow(finding))
                 .map(each -> " in the " + each)
                 .orElse("");
         String some = AssessmentWords.isOpen(effect) && effect.back() != null ? ": " + effect.degradation() : "";
@@ -153,6 +153,14 @@ final class FirstPage {
                 : finding.mechanism().split("(In '[^']*', i|I)f you ", 2)[0];
         return (rows + part + some + "." + FindingSections.longestWait(finding) + " " + AssessmentWords.units(measured))
                 .strip();
+    }
+
+    /** If a row has several causes, the workload with the longest downtime can belong to another one. */
+    private boolean sharesARow(AssessmentFinding finding) {
+        return result.findingsOf(system.name()).stream()
+                .filter(each ->
+                        each.number() != finding.number() && each.objective().equals(finding.objective()))
+                .anyMatch(each -> each.failures().stream().anyMatch(finding.failures()::contains));
     }
 
     /** Returns true if a finding has only the reasons for an UNKNOWN, and the table gives them for each of its rows. */

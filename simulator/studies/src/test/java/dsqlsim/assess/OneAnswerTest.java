@@ -186,7 +186,9 @@ class OneAnswerTest {
         AssessmentResult result = assess(scenario, AssessmentStage.ADVICE, "region", "app-outage");
         assertThat(result.findings())
                 .extracting(AssessmentFinding::failures)
-                .containsExactly(List.of("region"), List.of("app-outage"));
-        assertThat(AnswerChecks.open(AssessmentReport.markdown(result))).contains("a commit of 'web' takes");
+                .containsExactly(List.of("region"), List.of("region"), List.of("app-outage"), List.of("app-outage"));
+        assertThat(AnswerChecks.open(AssessmentReport.markdown(result)))
+                .contains("a commit of 'web' takes")
+                .doesNotContain("in the workload 'mail'");
     }
 }

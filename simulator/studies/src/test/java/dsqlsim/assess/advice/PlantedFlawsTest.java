@@ -81,7 +81,7 @@ class PlantedFlawsTest {
                 workload:
                   - {arrivals: 2/s, timeout: 2s, transactions: {writes: 1},
                      application: {standby: eu-west-2, capacity: 25%, scale-up: 8m}}
-                settings: {routing.dns-ttl: 10m}
+                settings: {routing.dns-ttl: 10m, application.keep-alive: 0s}
                 objectives: {failures: {app-outage: {rto: 4m}}}
                 """)).hasSize(2).allSatisfy(each -> {
             assertThat(each.mechanism())
@@ -101,7 +101,7 @@ class PlantedFlawsTest {
                 topology: {architecture: active-active-lww, regions: [eu-west-1, eu-west-2]}
                 workload:
                   - {arrivals: 2/s, timeout: 2s, transactions: {writes: 1}, application: {standby: eu-west-2, switch: accelerator}}
-                settings: {application.health-check: 10s}
+                settings: {application.health-check: 10s, application.keep-alive: 0s}
                 objectives: {failures: {app-outage: {rto: 35s}}}
                 """)).singleElement().satisfies(each -> {
             assertThat(each.kind()).isEqualTo("traffic-switch");
