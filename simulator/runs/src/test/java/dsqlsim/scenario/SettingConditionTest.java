@@ -68,7 +68,8 @@ class SettingConditionTest {
     /** Settings that a run reads only if the scenario sets them. */
     private static final String READ_IF_SET =
             "aurora.acu-range|backup.(assumed-size|copy-to|every|retention|start-window)|aurora.planned-dns-update|backup.restore-time"
-                    + "|application.lost-node-time|engine.keepalive|backup.point-in-time-lag|self-managed.(data-size|detect|decide|promote-time|restart-time)";
+                    + "|application.(lost-node-time|start-time)|aurora.restart-grace|router.connect-recovery"
+                    + "|engine.keepalive|backup.point-in-time-lag|self-managed.(data-size|detect|decide|promote-time|restart-time)";
 
     static Stream<List<String>> systems() {
         return SYSTEMS.lines().map(line -> List.of(("topology.architecture=" + line).split("; ", -1)));

@@ -15,17 +15,17 @@ final class ShorterKeepAlive implements Remedy {
     /** The shortest duration that an Application Load Balancer accepts. */
     static final long SECONDS = 60;
 
+    static final SystemChange CHANGE = SystemChange.ofSetting(
+            "Let the load balancer end the users' connections sooner", ChangeEffort.CONFIGURATION, ID, SECONDS + "s");
+
     @Override
     public List<SystemChange> propose(Symptom symptom) {
-        boolean applies = (symptom.isRegional() ? leavesAnsweringRegion(symptom) : followsZonalShift(symptom))
-                && symptom.system().settings().nanos(ID) > SECONDS * TargetWriter.SECOND;
-        return applies
-                ? List.of(SystemChange.ofSetting(
-                        "Let the load balancer end the users' connections sooner",
-                        ChangeEffort.CONFIGURATION,
-                        ID,
-                        SECONDS + "s"))
-                : List.of();
+        boolean matters = symptom.isRegional() ? leavesAnsweringRegion(symptom) : followsZonalShift(symptom);
+        return matters && isLong(symptom) ? List.of(CHANGE) : List.of();
+    }
+
+    static boolean isLong(Symptom symptom) {
+        return symptom.system().settings().nanos(ID) > SECONDS * TargetWriter.SECOND;
     }
 
     private static boolean leavesAnsweringRegion(Symptom symptom) {

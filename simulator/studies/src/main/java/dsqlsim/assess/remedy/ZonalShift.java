@@ -14,6 +14,8 @@ import java.util.List;
 final class ZonalShift implements Remedy {
     static final String ID = "application.zonal-shift";
     private static final long SECONDS = 60;
+    private static final String TEXT =
+            "Let an alarm of your own shift traffic away from a degraded zone (" + ID + ": " + SECONDS + "s";
 
     @Override
     public List<SystemChange> propose(Symptom symptom) {
@@ -26,21 +28,19 @@ final class ZonalShift implements Remedy {
                         .anyMatch(
                                 each -> FaultTrait.AFFECTS_LINKS.holdsFor(each) && each.disruption() == Disruption.ZONE)
                 && symptom.system().settings().nanos(ID) > SECONDS * TargetWriter.SECOND;
-        boolean keepsLonger =
-                symptom.system().settings().nanos(ShorterKeepAlive.ID) > ShorterKeepAlive.SECONDS * TargetWriter.SECOND;
-        String keepAlive = ", " + ShorterKeepAlive.ID + ": " + ShorterKeepAlive.SECONDS + "s";
-        return applies
-                ? List.of(SystemChange.ofFile(
-                                "Let an alarm of your own shift traffic away from a degraded zone (" + ID + ": "
-                                        + SECONDS + "s" + (keepsLonger ? keepAlive : "") + ")",
-                                ChangeEffort.PROCESS,
-                                (file, system) -> {
-                                    file.map("settings").put(ID, AssumedValue.of(SECONDS + "s"));
-                                    if (keepsLonger) {
-                                        file.map("settings").put(ShorterKeepAlive.ID, ShorterKeepAlive.SECONDS + "s");
-                                    }
-                                })
-                        .withCaveat("AWS shifts one zone at a time, and its autoshift starts only when AWS decides."))
-                : List.of();
+        if (!applies) {
+            return List.of();
+        }
+        SystemChange shift = SystemChange.ofFile(
+                        TEXT + ")",
+                        ChangeEffort.PROCESS,
+                        (file, _) -> file.map("settings").put(ID, AssumedValue.of(SECONDS + "s")))
+                .withCaveat("AWS shifts one zone at a time, and its autoshift starts only when AWS decides.");
+        return List.of(
+                ShorterKeepAlive.isLong(symptom)
+                        ? SystemChange.bundle(
+                                TEXT + ", " + ShorterKeepAlive.ID + ": " + ShorterKeepAlive.SECONDS + "s)",
+                                List.of(shift, ShorterKeepAlive.CHANGE))
+                        : shift);
     }
 }
