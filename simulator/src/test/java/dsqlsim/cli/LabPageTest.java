@@ -125,7 +125,7 @@ class LabPageTest {
         driver.executeScript("release()");
         until("document.getElementById('gist').textContent && document.getElementById('cancel').hidden");
         assertThat(browser.framedText("report", "header"))
-                .contains("were unavailable for 4.34 s.", "No data was lost.");
+                .contains("were unavailable for 4.34 s (limit 15 s).", "No data was lost.");
     }
 
     @Test
@@ -141,10 +141,10 @@ class LabPageTest {
                 faults: [{at: 6s, zone-outage: us-east-1b}]
                 """);
         button("Run").click();
-        until("$('gist').textContent.includes('dead connections') && $('cancel').hidden");
+        until("$('gist').textContent.includes('zone us-east-1b') && $('cancel').hidden");
         button("Estimate RTO range").click();
         until("$('ranges').hidden");
-        assertThat(browser.framedText("report", "body")).contains("With workload.app.timeout = 3s");
+        assertThat(browser.framedText("report", "body")).contains("dead connections", "With workload.app.timeout = 3s");
     }
 
     @Test
