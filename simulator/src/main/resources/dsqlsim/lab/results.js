@@ -30,10 +30,10 @@ export function preliminary() {
   };
 }
 
-export function showRun({name, status, answer, report, sure, cause, request}, ranged) {
+export function showRun({name, status, answer, report, sure, outage, request}, ranged) {
   $('waiting').hidden = true;
   $('answered').hidden = false;
-  $('ranges').hidden = ranged || !(sure || cause.length || report.match(RANGES_OPTION));
+  $('ranges').hidden = ranged || !(sure || outage || report.match(RANGES_OPTION));
   $('gist').textContent = withButtons(`${status.text}. ${answer}`, [request]); // Screen readers do not announce a new frame.
   showReport('report', 'Report', report, name + '.html', [request]);
 }

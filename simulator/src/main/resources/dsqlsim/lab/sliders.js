@@ -158,13 +158,13 @@ export function showSliders(result) {
     const isNew = !rows.has(each.id);
     if (isNew) rows.set(each.id, new Slider(each));
     const {element} = rows.get(each.id);
-    const important = main.includes(each.id) || !result.cause.length && i < MAIN_SLIDERS && phases.spent[each.part];
+    const important = main.includes(each.id) || !result.outage && i < MAIN_SLIDERS && phases.spent[each.part];
     if (isNew) $(important ? 'sliders' : 'others').append(element);
     else if (important && !$('more').open && element.parentElement === $('others')) $('sliders').append(element);
   });
   const inFile = result.deciding.filter(id => !rows.has(id));
   $('deciding').textContent = inFile.length ? `The outage depends on ${inFile.join(' and ')}, which you set in the scenario.`
-    : result.cause.length && !result.deciding.length ? 'No single parameter decides this outage. The report names its cause.'
+    : result.outage && !result.deciding.length ? 'No single parameter decides this outage. The report names its cause.'
     : 'Move a slider or type a value. This edits the scenario and runs it again.';
   for (const [id, row] of rows) row.fired.textContent = phases.fired.has(id) ? `This timer ended the ${phases.fired.get(id).phase} phase` : '';
   $('changes').hidden = !rows.size && !inFile.length;

@@ -92,7 +92,7 @@ class LabPageTest {
         open("");
         until("!$('gallery').hidden");
         driver.findElement(By.linkText("Write your own scenario")).click();
-        assertThat(browser.framedText("report", "header")).contains("were unavailable for 4.24 s.");
+        assertThat(browser.framedText("report", "header")).contains("were unavailable for 4.24 s (limit 30 s).");
         assertThat(driver.findElement(By.cssSelector("#sliders label")).getText())
                 .isEqualTo("Region failure detection time");
         driver.findElement(By.cssSelector("#sliders input")).sendKeys(Keys.HOME);

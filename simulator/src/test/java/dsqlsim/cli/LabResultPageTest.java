@@ -62,7 +62,7 @@ class LabResultPageTest {
         browser.until("$('stale').hidden");
 
         assertThat(browser.framedText("report", "header .badge")).isEqualTo("FAIL");
-        assertThat(browser.framedText("report", "header")).contains("rto(us-east-1, write) < 1s");
+        assertThat(browser.framedText("report", "header")).contains("writes in us-east-1", "(limit 1 s)");
         assertThat(element("editor").getSize().width).isEqualTo(editorWidth);
     }
 
