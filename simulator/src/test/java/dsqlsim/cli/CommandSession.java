@@ -61,13 +61,13 @@ final class CommandSession implements AutoCloseable {
         for (String each : Library.NAMES) {
             Files.writeString(FOLDER.resolve("scenarios/" + each + ".yaml"), Library.bundled(each));
         }
-        Path samples = Files.createDirectories(FOLDER.resolve("docs/import-sample"));
-        for (String each : List.of("schema.sql", "postgresql.csv.gz", "plan.json", "stack.yaml")) {
-            Files.copy(Path.of("../docs/import-sample", each), samples.resolve(each));
-        }
-        Path designs = Files.createDirectories(FOLDER.resolve("docs/review"));
-        for (String each : List.of("today.yaml", "global.yaml", "dsql.yaml")) {
-            Files.copy(Path.of("../docs/review", each), designs.resolve(each));
+        for (String folder : List.of("docs/import-sample", "docs/review", "docs/witness")) {
+            Path copy = Files.createDirectories(FOLDER.resolve(folder));
+            try (Stream<Path> files = Files.list(Path.of("..", folder))) {
+                for (Path each : files.toList()) {
+                    Files.copy(each, copy.resolve(each.getFileName()));
+                }
+            }
         }
         Files.copy(Path.of("../docs/quickstart.yaml"), FOLDER.resolve("docs/quickstart.yaml"));
     }
