@@ -141,6 +141,14 @@ class BusySystemsTest {
         assertThat(pause.objective().rtoVerdict()).isEqualTo(expected);
     }
 
+    /** The pause meets a read, and makes its transaction late. The work after that read is no wait. */
+    @ParameterizedTest
+    @CsvSource({"1, 5", "1, 12", "3, 5"})
+    void theWorkAfterAStallIsNoDowntime(int clients, int stop) throws Exception {
+        FaultResult pause = pausedStorage("clients: {count: " + clients + "}", 2, stop, 22_135, 788903548);
+        assertThat(LoggedRun.rto(pause.rto())).isBetween((double) stop, stop + 0.3);
+    }
+
     @Test
     void aPauseWithinTheWorkOfAllClientsIsUntested() throws Exception {
         assertThat(pausedStorage("clients: {count: 2}", 10, 6, 22_000, 1)

@@ -70,6 +70,11 @@ class FoundSystemsTest {
     }
 
     @Test
+    void theRtoOfTheWholeRunCanBeUnknownWhileEachFaultHasItsOwn() throws Exception {
+        new HeadlineAgreesTest().checkStored("silent-writes-of-one-client");
+    }
+
+    @Test
     void eachCardAndRowHasItsReason() throws Exception {
         new OneFigurePerStateTest().checkStored("rerouted-twice", "workload-without-commits", "card-of-a-degradation");
     }

@@ -14,6 +14,7 @@ final class OperationLog {
     private boolean[] queued = new boolean[16];
     private boolean[] distant = new boolean[16];
     private long[] works = new long[16];
+    private long[] waitEnds = new long[16];
     private long first;
     private long next;
 
@@ -90,6 +91,11 @@ final class OperationLog {
         return end >= 0 ? end : ~end; // The complement of the least is the greatest.
     }
 
+    /** Returns the time at which the client of an ended operation stopped waiting. Its own work can follow. */
+    long waitEnd(long number) {
+        return waitEnds[slot(number)];
+    }
+
     /** Adds one that starts after all others, and answers its number. */
     long begin(int kind, long workNanos, long now) {
         if (next - first == starts.length) {
@@ -107,8 +113,9 @@ final class OperationLog {
     }
 
     /** Notes the end of one; does nothing if it was dropped. */
-    void end(long number, long now, boolean succeeded) {
+    void end(long number, long now, long waitEnd, boolean succeeded) {
         if (number >= first) {
+            waitEnds[slot(number)] = waitEnd;
             ends[slot(number)] = succeeded ? now : ~now;
         }
     }
@@ -131,7 +138,8 @@ final class OperationLog {
         queued = Arrays.copyOf(queued, 2 * size);
         distant = Arrays.copyOf(distant, 2 * size);
         works = Arrays.copyOf(works, 2 * size);
-        for (Object each : new Object[] {starts, ends, kinds, queued, distant, works}) {
+        waitEnds = Arrays.copyOf(waitEnds, 2 * size);
+        for (Object each : new Object[] {starts, ends, kinds, queued, distant, works, waitEnds}) {
             System.arraycopy(each, 0, each, size, size);
         }
     }

@@ -100,8 +100,16 @@ final class RecoverySeries {
         return log.begin(kind, workNanos, now);
     }
 
-    /** Ends a request. {@code measured} is true if it started after warm-up. */
-    void end(long number, int kind, long workNanos, long start, long now, boolean succeeded, boolean measured) {
+    /** Ends a request, whose client waited until {@code waitEnd}. {@code measured} is true if it started after warm-up. */
+    void end(
+            long number,
+            int kind,
+            long workNanos,
+            long start,
+            long now,
+            long waitEnd,
+            boolean succeeded,
+            boolean measured) {
         open -= testsThroughout(workNanos) ? 1 : 0;
         if (windows == null && measured) {
             before.ended(kind, now - start, succeeded, now - start <= LatencyLimits.limitOf(workNanos, marginNanos));
@@ -111,9 +119,9 @@ final class RecoverySeries {
         if (!id.carriesConnections()) {
             trend.ended(Math.max(0, now - start - workNanos), now);
         }
-        log.end(number, now, succeeded);
+        log.end(number, now, waitEnd, succeeded);
         for (Measurement measurement : measurements) {
-            measurement.outages.ended(number, start, now, succeeded);
+            measurement.outages.ended(number, start, waitEnd, succeeded);
             if (succeeded) {
                 measurement.times.succeeded(number, start, now);
             }

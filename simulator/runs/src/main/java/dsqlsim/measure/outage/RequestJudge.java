@@ -132,11 +132,11 @@ final class RequestJudge {
     }
 
     /** A request has ended. If it was judged while it was open, it was counted as unserved. */
-    void ended(long number, long start, long now, boolean succeeded) {
+    void ended(long number, long start, long waitEnd, boolean succeeded) {
         if (number >= firstNumber && number < next) {
             waiting--;
-            lastEvidence = Math.max(lastEvidence, now);
-            grid.ended(start, now, succeeded);
+            lastEvidence = Math.max(lastEvidence, waitEnd);
+            grid.ended(start, waitEnd, succeeded);
         }
     }
 
@@ -240,7 +240,7 @@ final class RequestJudge {
         } else {
             grid.unserved(start);
             if (!log.open(number)) {
-                grid.ended(start, log.end(number), log.succeeded(number));
+                grid.ended(start, log.waitEnd(number), log.succeeded(number));
             }
         }
     }

@@ -213,24 +213,30 @@ public final class RequestRouter {
         return origins[index(region, transaction)].begin(kind(transaction), work, now, measured(now));
     }
 
-    public void finished(
-            int region, long id, Plan transaction, long number, long offeredAt, long now, boolean succeeded) {
+    /** Ends a transaction. {@code number} is the one that {@link #offered} returned. */
+    public void finished(long id, long number, Attempt last, boolean succeeded) {
         if (!idle()) {
-            long work = WorkloadProgress.workNanos(transaction);
-            RecoverySeries[] own = subsetsOf(transaction);
+            RecoverySeries[] own = subsetsOf(last.plan);
             for (int i = 0; i < own.length; i++) {
-                own[i].end(
-                        inSubset[i].remove(id),
-                        kind(transaction),
-                        work,
-                        offeredAt,
-                        now,
-                        succeeded,
-                        measured(offeredAt));
+                end(own[i], inSubset[i].remove(id), last, succeeded);
             }
-            origins[index(region, transaction)].end(
-                    number, kind(transaction), work, offeredAt, now, succeeded, measured(offeredAt));
+            end(origins[index(last.region, last.plan)], number, last, succeeded);
         }
+    }
+
+    /** A client whose commit was prompt has not waited since the start of its work before that commit. */
+    private void end(RecoverySeries series, long number, Attempt last, boolean succeeded) {
+        boolean worked =
+                succeeded && last.plan.workNanos > marginNanos && last.endedAt - last.commitSentAt <= marginNanos;
+        series.end(
+                number,
+                kind(last.plan),
+                WorkloadProgress.workNanos(last.plan),
+                last.offeredAt,
+                last.endedAt,
+                worked ? last.commitSentAt - last.plan.workNanos : last.endedAt,
+                succeeded,
+                measured(last.offeredAt));
     }
 
     /** Returns true if a transaction is late after it has taken some time. None is late before the first fault. */
@@ -319,7 +325,7 @@ public final class RequestRouter {
     }
 
     private void end(RecoverySeries series, long number, int kind, long work, long from, long now, boolean succeeded) {
-        series.end(number, kind, work, from, now, succeeded, measured(from));
+        series.end(number, kind, work, from, now, now, succeeded, measured(from));
         if (injected) {
             waits.log(from, now, succeeded, series);
         }

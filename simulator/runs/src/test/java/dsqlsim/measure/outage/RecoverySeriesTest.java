@@ -232,7 +232,7 @@ class RecoverySeriesTest {
                 at(
                         agenda,
                         op.end(),
-                        () -> series.end(number[0], op.kind(), 0, op.start(), op.end(), op.success(), true));
+                        () -> series.end(number[0], op.kind(), 0, op.start(), op.end(), op.end(), op.success(), true));
             }
             if (attempts) {
                 Attempt attempt = new Attempt(0, Run.write(1), 1, 0, op.start(), op.start());
