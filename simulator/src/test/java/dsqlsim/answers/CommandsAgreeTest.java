@@ -12,6 +12,7 @@ import dsqlsim.report.PassStatus;
 import dsqlsim.report.RunResult;
 import dsqlsim.scenario.InvalidScenario;
 import dsqlsim.scenario.Scenario;
+import dsqlsim.testing.OneSeed;
 import dsqlsim.testing.SearchArea;
 import dsqlsim.testing.Searched;
 import dsqlsim.yaml.Document;
@@ -55,6 +56,12 @@ class CommandsAgreeTest implements AnswerProperty {
     }
 
     @Test
+    @Tag("long")
+    void aPromotionThatInterruptsReads() throws Exception {
+        checkStored("promotion-interrupts-reads");
+    }
+
+    @Test
     void aRowNamesTheOnlyRegionOrSaysWhyItCannot() throws Exception {
         String text = """
                 dsqlsim: 1
@@ -95,9 +102,21 @@ class CommandsAgreeTest implements AnswerProperty {
         if (comparison.text().contains("violated the safety check")) {
             return; // A faulty clock can do that, and the logged runs have no checks.
         }
+        if (comparison.badge() == PassStatus.FAIL && operatorCausesTheMiss(system, text)) {
+            return;
+        }
         requireAgreement("compare", comparison.badge(), text, limit);
         String answered = system.withFault() + system.quickRestore() + objectives;
         requireAgreement("assess", Assessments.statusOfRow(text, "first", share), answered, limit);
+    }
+
+    /** The studies add an operator, and a promotion can interrupt reads that the fault spared. {@code run --as} adds that operator too. */
+    private static boolean operatorCausesTheMiss(UserSystem system, String text) throws Exception {
+        String longer = "duration=6m";
+        return PassStatus.of(new LoggedRun(text, longer).result) == PassStatus.PASS
+                && CommandAnswer.of(OneSeed.scenario(text), "run", "--as=" + system.architecture, "--set=" + longer)
+                                .badge()
+                        == PassStatus.FAIL;
     }
 
     /** A command's status for an RTO in seconds, and an override of the required share. */
