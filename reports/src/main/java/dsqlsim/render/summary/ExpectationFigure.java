@@ -51,7 +51,12 @@ public final class ExpectationFigure {
     /** Returns what the run found beside the figure, and what the figure covers. */
     static String remarks(RunResult run, ExpectationResult of, @Nullable MetricKey key) {
         String finding = "";
-        if (of.found() != null && !of.found().equals(value(of)) && !RunCaveats.isNamed(run, of.found())) {
+        // The title names the doubts of the run. Any other reason has a kind of its own.
+        boolean inTitle = of.verdict() == Verdict.UNKNOWN
+                && of.value() != null
+                && of.doubt() == null
+                && !RunCaveats.namedDoubts(run).isEmpty();
+        if (of.found() != null && !of.found().equals(value(of)) && !inTitle) {
             String start = value(of) + ", ";
             finding = found(of).startsWith(start) ? found(of).substring(start.length()) : found(of);
         }

@@ -47,20 +47,6 @@ final class RunCaveats {
                 : result.doubts().stream().filter(RunDoubt::blocksPass).toList();
     }
 
-    /** Returns a line about an unverified limit without a reason that the headline has already given. */
-    static String withoutNamedDoubt(RunResult result, String line) {
-        String brief = line;
-        for (RunDoubt each : namedDoubts(result)) {
-            brief = brief.replace(", but " + each.clause() + ".", ".").replace(", but " + each.reason() + ".", ".");
-        }
-        return brief;
-    }
-
-    /** Returns true if a text quotes a doubt that the headline names. */
-    static boolean isNamed(RunResult result, String text) {
-        return namedDoubts(result).stream().anyMatch(each -> text.contains(each.reason()));
-    }
-
     private static String doubt(RunResult result) {
         List<String> texts = namedDoubts(result).stream().map(RunDoubt::text).toList();
         return texts.isEmpty() ? "" : " This is no PASS: " + String.join(" Also, ", texts);

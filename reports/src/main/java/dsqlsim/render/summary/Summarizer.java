@@ -96,9 +96,7 @@ public final class Summarizer {
         Summarizer shown = new Summarizer(result.shownRun());
         return new Summary(
                 ruling.status(),
-                ruling.reasons().stream()
-                        .map(each -> RunCaveats.withoutNamedDoubt(result, each))
-                        .toList(),
+                ruling.reasons(),
                 subject(),
                 screen,
                 shown.inputs(),

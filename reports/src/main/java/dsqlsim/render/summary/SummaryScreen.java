@@ -79,9 +79,7 @@ public final class SummaryScreen {
     /** Returns the reasons for a verdict that neither the title nor the table of limits states. */
     public static List<String> reasons(RunResult result, Summary summary) {
         List<String> own = VerdictReasons.besideLimits(result);
-        List<String> ofRuns = VerdictReasons.of(result).stream()
-                .map(each -> RunCaveats.withoutNamedDoubt(result, each))
-                .toList();
+        List<String> ofRuns = VerdictReasons.of(result);
         // The others are requirements of the command line.
         return Stream.concat(own.stream(), summary.reasons().stream().filter(each -> !ofRuns.contains(each)))
                 .distinct()
