@@ -8,6 +8,7 @@ import dsqlsim.report.AssessmentStage;
 import dsqlsim.report.Judge;
 import dsqlsim.report.PassStatus;
 import dsqlsim.report.PooledState;
+import dsqlsim.report.RunResult;
 import dsqlsim.report.Verdict;
 import java.io.IOException;
 import java.util.List;
@@ -61,6 +62,50 @@ class NormalLatencyTest {
 
         assertThat(statusOfLongRun(system, "3m", "300ms")).isEqualTo(status);
         assertThat(status(system)).isEqualTo(status);
+    }
+
+    /** Twelve clients share six connections. With a short think time, they also queue for a full pool. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            10ms | {pool: 6, fill: full} | 600ms | PASS
+            10ms | {pool: 6}             | 600ms | PASS
+            10ms | {pool: 6, fill: full} | 400ms | FAIL
+            1s   | {pool: 6, fill: full} | 500ms | PASS
+            """)
+    void moreClientsThanConnectionsAreJudgedWithAFullPool(
+            String think, String connections, String limit, PassStatus status) {
+        Dsqlsim system =
+                crowded(think).set("workload.web.connections", connections).set("objectives.latency", limit);
+
+        assertThat(statusOfLongRun(system, "2m", limit)).isEqualTo(status);
+        assertThat(status(system)).isEqualTo(status);
+    }
+
+    @Test
+    void aRunThatEndsWhileItsPoolFillsHasNoVerdict() {
+        RunResult result = crowded("10ms")
+                .set("duration", "3s")
+                .set("workload.web.connections", "{pool: 10, fill: full}")
+                .run()
+                .result();
+
+        assertThat(Judge.of(result).status()).isEqualTo(PassStatus.UNKNOWN);
+        assertThat(result.expectations().getFirst().found()).contains("the pool was still filling; raise 'duration'");
+    }
+
+    @Test
+    void theTableOfWorkloadsSaysWhyItsLatencyIsHigher() throws IOException {
+        String text = CommandAnswer.of(
+                        DISTANT.replace("warmup: 5s", "repeat: 1").replace("230ms", "300ms"), "run")
+                .text()
+                .replaceAll("\\s+", " ");
+
+        assertThat(text).contains("of web in normal operation", "it includes the waits for the first growth of a pool");
+    }
+
+    private static Dsqlsim crowded(String think) {
+        return Dsqlsim.yaml(DISTANT.replace("arrivals: 5/s", "clients: {count: 12, think: " + think + "}"))
+                .set("warmup", "0s");
     }
 
     /** One transaction in thirty finds its connection expired, but none does in a short run. */

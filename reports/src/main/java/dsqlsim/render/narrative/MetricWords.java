@@ -88,7 +88,8 @@ public final class MetricWords {
         String fault = only ? "the fault" : "'" + period.fault() + "'";
         return switch (period.kind()) {
             case WHOLE -> "";
-            case BEFORE -> only ? " before the fault" : " before the faults";
+            case BEFORE ->
+                result.faults().isEmpty() ? " in normal operation" : only ? " before the fault" : " before the faults";
             case AFTER -> only ? " after the fault" : " after the faults";
             case DURING -> " during " + fault;
             case RECOVERY -> " in the recovery from " + fault;

@@ -18,6 +18,7 @@ import dsqlsim.report.WorkloadInterval;
 import dsqlsim.report.WorkloadResult;
 import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.MetricKey;
+import dsqlsim.vocabulary.MetricKind;
 import dsqlsim.vocabulary.MetricName;
 import dsqlsim.vocabulary.TimeStatistic;
 import dsqlsim.words.Tone;
@@ -34,11 +35,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Lays out the workloads of a case. */
 final class WorkloadTable {
+    /** The factor by which two figures can differ before the legend gives the reason. */
+    private static final double NOTICEABLE = 1.05;
+
     private final CaseWorkloads workloads;
     private final RunResult run;
     private final @Nullable FaultResult fault;
     private final @Nullable MetricKey limited;
     private final List<WorkloadChange> changes;
+    private final boolean exceedsNormalLatency;
 
     WorkloadTable(DecidingCase chosen) {
         this.workloads = chosen.workloads();
@@ -46,6 +51,10 @@ final class WorkloadTable {
         this.fault = chosen.fault();
         this.limited = chosen.deciding() == null ? null : chosen.deciding().metric();
         this.changes = workloads.changes();
+        this.exceedsNormalLatency = chosen.limits().stream()
+                .filter(each -> each.is(MetricKind.LATENCY) && !each.isAboutFaults() && each.value() != null)
+                .filter(each -> each.limit() != null && each.limit().objective())
+                .anyMatch(each -> workloads.before(each.metric()).orElse(0.0) > NOTICEABLE * each.value());
     }
 
     /** Returns the table. If it is too wide for a terminal, its two halves follow for that format. */
@@ -230,6 +239,9 @@ final class WorkloadTable {
                                     && run.workloads().size() > 1
                             ? ": writes, unless a workload only reads."
                             : "."));
+        }
+        if (exceedsNormalLatency) {
+            sentences.add("Unlike the objective, it includes the waits for the first growth of a pool.");
         }
         if (changes.stream().anyMatch(each -> late(each) > 0)
                 && run.faults().stream().noneMatch(MistakeStory::servesWrongData)) {

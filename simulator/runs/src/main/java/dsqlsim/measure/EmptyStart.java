@@ -24,6 +24,8 @@ final class EmptyStart {
     private long busy;
 
     long mostBusy;
+    /** True if the latest success before the first fault had queued for a pool that was still filling. */
+    boolean inFirstQueue;
 
     void offered(Plan wanted) {
         long work = WorkloadProgress.workNanos(wanted);

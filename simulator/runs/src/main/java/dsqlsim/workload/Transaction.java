@@ -124,6 +124,7 @@ final class Transaction extends Chain.ChainLink<Transaction> {
             startTimer(at.spec().connections().waitNanos(), workload.waits());
         }
         poolHadRoom = pool.hasRoom();
+        attempt.ofFirstQueue = previous == null ? pool.joinsFirstQueue() : previous.ofFirstQueue;
         pool.acquire(this);
     }
 

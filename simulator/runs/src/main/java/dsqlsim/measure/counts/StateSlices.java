@@ -159,7 +159,7 @@ public final class StateSlices {
 
     /** A pool grows long after any warm-up. Each short run repeats that growth, so it would determine the p99 of normal operation. */
     public void succeeded(Attempt last) {
-        if (last.offeredAt >= faultChangeNanos) {
+        if (last.offeredAt >= faultChangeNanos && (disturbed || !last.ofFirstQueue)) {
             long nanos = disturbed ? last.endedAt - last.offeredAt : last.inServiceNanos();
             at(last.offeredAt).of(last.plan.workload).transactions.record(nanos, weight(last.plan));
         }

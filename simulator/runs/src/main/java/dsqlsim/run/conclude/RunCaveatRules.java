@@ -14,6 +14,7 @@ import dsqlsim.text.Figures;
 import dsqlsim.vocabulary.EventTypes;
 import dsqlsim.vocabulary.MetricKind;
 import dsqlsim.vocabulary.MetricName;
+import dsqlsim.vocabulary.MetricPeriod.PeriodType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +86,9 @@ final class RunCaveatRules {
             case COST -> unstatedSize(evidence.limit());
             case AVAILABILITY -> drainingAllowance();
             case LATENCY ->
-                evidence.limit().name() == MetricName.LATENCY_TRANSACTION ? drainingAllowance() : Optional.empty();
+                evidence.limit().name() == MetricName.LATENCY_TRANSACTION
+                        ? fillingPool(evidence.limit()).or(this::drainingAllowance)
+                        : Optional.empty();
             case DOWNTIME,
                     RECOVERY_STEP,
                     UNCERTAIN_COMMITS,
@@ -119,6 +122,18 @@ final class RunCaveatRules {
         }
         return Optional.of(Caveat.noVerdict(cost.leastSize() + " would carry the load for "
                 + Figures.value(cost.leastTotal(), "USD") + ". State your size as engine.capacity"));
+    }
+
+    /** Clients that outnumber their connections show their normal latency only once the pool is full. */
+    private Optional<Caveat> fillingPool(Limit limit) {
+        return limit.ofState()
+                        && limit.period().is(PeriodType.BEFORE)
+                        && run.recorder()
+                                .clients
+                                .endedInFirstQueue(limit.metric().arguments().getFirst())
+                ? Optional.of(Caveat.noVerdict("the pool was still filling; "
+                        + (faults.isEmpty() ? "raise 'duration'" : "let the first fault begin later")))
+                : Optional.empty();
     }
 
     /** Without a fault, no pending change says that new connections are using up DSQL's burst allowance. */
