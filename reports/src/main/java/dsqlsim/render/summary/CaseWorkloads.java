@@ -107,6 +107,7 @@ final class CaseWorkloads {
     private final @Nullable FaultResult fault;
     private final @Nullable MetricKey limited;
     private final boolean followsPhase;
+    private final boolean coversWholeRun;
     private final List<WorkloadChange> changes;
 
     CaseWorkloads(RunResult run, @Nullable FaultResult fault, @Nullable LimitRow deciding) {
@@ -119,6 +120,9 @@ final class CaseWorkloads {
                 && OF_PHASES.contains(limited.kind())
                 && deciding.isAboutFaults()
                 && phase(limited.period()).isPresent();
+        this.coversWholeRun = !followsPhase
+                && (fault == null || WorstOutage.hadNoEffect(run, run.faults()))
+                && run.workloads().stream().anyMatch(each -> each.intervals().size() > 1);
         Chronology chronology = new Chronology(run);
         this.changes =
                 run.workloads().stream().map(each -> change(chronology, each)).toList();
@@ -130,6 +134,11 @@ final class CaseWorkloads {
 
     boolean followsPhase() {
         return followsPhase;
+    }
+
+    /** Returns true if the figures join several periods, because no fault divides the run. They then join reads and writes too. */
+    boolean coversWholeRun() {
+        return coversWholeRun;
     }
 
     private Optional<PhaseResult> phase(MetricPeriod period) {
@@ -242,8 +251,9 @@ final class CaseWorkloads {
         }
         List<StateRow> rows = StateRow.of(chronology, workload);
         if (fault == null || rows.isEmpty() || WorstOutage.hadNoEffect(run, run.faults())) {
-            Map<String, LatencyStats> latency =
-                    rows.size() == 1 ? rows.getFirst().interval().latency() : workload.latency();
+            Map<String, LatencyStats> latency = rows.size() == 1 && !coversWholeRun
+                    ? rows.getFirst().interval().latency()
+                    : workload.latency();
             return new WorkloadChange(
                     workload, state("", run.run().warmup(), run.run().simulated(), workload, latency), null);
         }

@@ -161,7 +161,7 @@ final class WorkloadTable {
 
     /** Returns the operation of all latencies, with a space; empty if the workloads differ in it. */
     private String operation() {
-        if (workloads.followsPhase()) {
+        if (workloads.followsPhase() || workloads.coversWholeRun()) {
             return "";
         }
         List<String> all = run.workloads().stream()
@@ -223,6 +223,8 @@ final class WorkloadTable {
                     + (laterNames().size() > 1
                             ? "the later state"
                             : laterNames().getFirst()) + ".");
+        } else if (workloads.coversWholeRun()) {
+            sentences.add("The figures cover the whole run.");
         } else if (fault != null
                 && fault.noEffect() == null
                 && changes.stream()
@@ -236,6 +238,7 @@ final class WorkloadTable {
             sentences.add("Latency covers whole transactions that succeeded, with retries"
                     + (operation().isEmpty()
                                     && !workloads.followsPhase()
+                                    && !workloads.coversWholeRun()
                                     && run.workloads().size() > 1
                             ? ": writes, unless a workload only reads."
                             : "."));
