@@ -101,6 +101,8 @@ class BusySystemsTest {
             FaultResult journal = paused(
                     "journal", "clients: {count: 3}, timeout: " + timeout + "s", stop, 3, 3000 * stop - 500, seed);
             assertThat(LoggedRun.rto(journal.rto())).as("seed %d", seed).isBetween(2.0, 3.0 + timeout);
+
+            theWorkBeforeARepairIsDowntime(choices.between(2, 5), choices.between(20, 25));
         }
     }
 
@@ -147,6 +149,40 @@ class BusySystemsTest {
     void theWorkAfterAStallIsNoDowntime(int clients, int stop) throws Exception {
         FaultResult pause = pausedStorage("clients: {count: " + clients + "}", 2, stop, 22_135, 788903548);
         assertThat(LoggedRun.rto(pause.rto())).isBetween((double) stop, stop + 0.3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'{work: 2s}, {read: t(1)}'",
+        "'{work: 600ms}, {read: t(1)}, {work: 600ms}, {read: t(2)}, {work: 600ms}'"
+    })
+    void theWorkBetweenLaterStatementsIsNoDowntime(String steps) throws Exception {
+        assertThat(rtoOfOneClient(
+                        "[{name: a, steps: [{read: t(3)}, " + steps + ", {update: t(4)}]}]",
+                        "pause: {role: storage}",
+                        20))
+                .isBetween(20.0, 20.3);
+    }
+
+    /** The last retry begins while commits still fail. Its prompt statements do not end the outage. */
+    @ParameterizedTest
+    @CsvSource({"5, 20", "5, 25", "3, 22"})
+    void theWorkBeforeARepairIsDowntime(int work, int stop) throws Exception {
+        assertThat(rtoOfOneClient("{writes: 1, work: " + work + "s}", "conflict: {share: 100%}", stop))
+                .isBetween(stop - 0.1, stop + 5.0);
+    }
+
+    private static double rtoOfOneClient(String transactions, String fault, int stop) throws Exception {
+        return rto("""
+                dsqlsim: 1
+                duration: 70s
+                topology: {architecture: dsql-single-region, regions: [us-east-1]}
+                settings: {adjudicator.promise-interval: 200ms}
+                %s
+                workload: [{clients: {count: 1}, retry: {attempts: 50}, transactions: %s}]
+                faults: [{at: 21s, for: %ds, %s}]
+                """.formatted(
+                        transactions.startsWith("[") ? "tables: {t: {key: [1..9]}}" : "", transactions, stop, fault));
     }
 
     @Test

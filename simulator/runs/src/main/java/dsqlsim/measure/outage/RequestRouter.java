@@ -77,6 +77,8 @@ public final class RequestRouter {
 
     private LongerPaths paths;
     private boolean injected;
+    /** The time of the latest repair or recovery step. */
+    private long recoveredAt;
 
     /** {@code firstWrite} receives a fault when the writes of a region first recover from it. */
     public RequestRouter(MeasurePlan plan, Phases phases, FaultWindows windows, IntConsumer firstWrite) {
@@ -224,17 +226,17 @@ public final class RequestRouter {
         }
     }
 
-    /** A client whose commit was prompt has not waited since the start of its work before that commit. */
+    /** Long work after a client's last long wait is no downtime. Work before a recovery is, because its commit could not have been earlier. */
     private void end(RecoverySeries series, long number, Attempt last, boolean succeeded) {
-        boolean worked =
-                succeeded && last.plan.workNanos > marginNanos && last.endedAt - last.commitSentAt <= marginNanos;
+        long work = WorkloadProgress.workNanos(last.plan);
+        boolean worked = succeeded && work > marginNanos && last.waitEndAt > 0;
         series.end(
                 number,
                 kind(last.plan),
-                WorkloadProgress.workNanos(last.plan),
+                work,
                 last.offeredAt,
                 last.endedAt,
-                worked ? last.commitSentAt - last.plan.workNanos : last.endedAt,
+                worked ? Math.max(last.waitEndAt, recoveredAt) : last.endedAt,
                 succeeded,
                 measured(last.offeredAt));
     }
@@ -352,6 +354,8 @@ public final class RequestRouter {
     public void awaited(Attempt attempt, Operation operation, long from, long now) {
         if (!idle()) {
             attempt.longestWaitNanos = Math.max(attempt.longestWaitNanos, now - from);
+            attempt.waitEndAt =
+                    now - from > marginNanos ? now : Math.max(attempt.waitEndAt, attempt.beganAt) + now - from;
             withSeries(attempt, each -> {
                 each.requested(from);
                 each.stalls.awaited(attempt, operation, from, now);
@@ -408,6 +412,7 @@ public final class RequestRouter {
     public void happened(String type, long now) {
         waits.happened(type, now);
         if (WaitRecorder.RECOVERIES.contains(type)) {
+            recoveredAt = now;
             all.forEach(each -> each.stalls.recovered(now));
         } else if (UNLOCKS.contains(type)) {
             all.forEach(each -> each.stalls.unlocked(now));
