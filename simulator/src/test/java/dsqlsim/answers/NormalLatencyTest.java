@@ -64,13 +64,15 @@ class NormalLatencyTest {
         assertThat(status(system)).isEqualTo(status);
     }
 
-    /** Twelve clients share six connections. With a short think time, they also queue for a full pool. */
+    /** Twelve clients share fewer connections. With a short think time, they also queue for a full pool. With a long one, they queue only at their common start. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             10ms | {pool: 6, fill: full} | 600ms | PASS
             10ms | {pool: 6}             | 600ms | PASS
             10ms | {pool: 6, fill: full} | 400ms | FAIL
             1s   | {pool: 6, fill: full} | 500ms | PASS
+            3s   | {pool: 4, fill: full} | 260ms | PASS
+            3s   | {pool: 1}             | 300ms | PASS
             """)
     void moreClientsThanConnectionsAreJudgedWithAFullPool(
             String think, String connections, String limit, PassStatus status) {

@@ -244,7 +244,8 @@ final class WorkloadTable {
                             : "."));
         }
         if (exceedsNormalLatency) {
-            sentences.add("Unlike the objective, it includes the waits for the first growth of a pool.");
+            sentences.add(
+                    "Unlike the objective, it includes the waits for the first growth of a pool and for the start of the run.");
         }
         if (changes.stream().anyMatch(each -> late(each) > 0)
                 && run.faults().stream().noneMatch(MistakeStory::servesWrongData)) {

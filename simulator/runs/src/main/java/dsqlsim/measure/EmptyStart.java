@@ -24,7 +24,7 @@ final class EmptyStart {
     private long busy;
 
     long mostBusy;
-    /** True if the latest success before the first fault had queued for a pool that was still filling. */
+    /** True if the latest success before the first fault met the first queue of a closed loop. */
     boolean inFirstQueue;
 
     void offered(Plan wanted) {

@@ -124,7 +124,7 @@ final class Transaction extends Chain.ChainLink<Transaction> {
             startTimer(at.spec().connections().waitNanos(), workload.waits());
         }
         poolHadRoom = pool.hasRoom();
-        attempt.ofFirstQueue = previous == null ? pool.joinsFirstQueue() : previous.ofFirstQueue;
+        attempt.ofFirstQueue = previous == null ? pool.joinsFirstQueue(workload.offered()) : previous.ofFirstQueue;
         pool.acquire(this);
     }
 
