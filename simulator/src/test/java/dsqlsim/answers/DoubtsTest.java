@@ -79,6 +79,22 @@ class DoubtsTest {
         }
     }
 
+    /** The title names the doubt about the slowest commit. Only the table can give the reason of the other limit. */
+    @Test
+    void aDoubtHidesNoReasonOfAnotherLimit() throws IOException {
+        String text = CommandAnswer.of("""
+                dsqlsim: 1
+                duration: 4s
+                topology: {architecture: dsql-single-region, regions: [us-east-1]}
+                workload: [{arrivals: 150/s, transactions: {writes: 1}, connections: {max-age: 0s}}]
+                expect: [latency.commit.max <= 100ms, availability >= 99%]
+                """, "run").text();
+
+        assertThat(text.substring(0, text.indexOf("\nWorkload")).replaceAll("\\s+", " "))
+                .containsOnlyOnce("rare stalls")
+                .contains("allowance");
+    }
+
     /** The outage lasts 11 s with the default snapshot, and 70 s with the oldest plausible one. */
     @Test
     @Tag("long")

@@ -51,10 +51,7 @@ public final class ExpectationFigure {
     /** Returns what the run found beside the figure, and what the figure covers. */
     static String remarks(RunResult run, ExpectationResult of, @Nullable MetricKey key) {
         String finding = "";
-        // The title names the doubts of the run. Any other reason has a kind of its own.
-        boolean inTitle = of.verdict() == Verdict.UNKNOWN
-                && of.value() != null
-                && of.doubt() == null
+        boolean inTitle = of.doubt() == ExpectationDoubt.RUN_DOUBT
                 && !RunCaveats.namedDoubts(run).isEmpty();
         if (of.found() != null && !of.found().equals(value(of)) && !inTitle) {
             String start = value(of) + ", ";

@@ -60,7 +60,7 @@ public record ConfirmedVerdicts(Confirmation confirmation) {
                 of.line(),
                 of.unit(),
                 found,
-                null,
+                decisive.doubt(),
                 of.worst(),
                 of.runs(),
                 of.least());
@@ -88,7 +88,7 @@ public record ConfirmedVerdicts(Confirmation confirmation) {
                 .map(each -> new Caveat(
                         each.verdict() == Verdict.MISSED ? CaveatEffect.MISS : CaveatEffect.NO_PASS,
                         ConfirmationText.briefReason(each),
-                        null))
+                        each.doubt() == null ? null : ExpectationDoubt.RUN_DOUBT))
                 .toList();
     }
 

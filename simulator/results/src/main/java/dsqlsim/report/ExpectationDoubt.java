@@ -27,7 +27,10 @@ public enum ExpectationDoubt {
     UNDECIDED_SHARE,
     /** The expectation rests only on faults that tested nothing. */
     @JsonProperty("untested-fault")
-    UNTESTED_FAULT;
+    UNTESTED_FAULT,
+    /** The figure is final, but one of the result's {@code doubts} withholds its pass. */
+    @JsonProperty("run-doubt")
+    RUN_DOUBT;
 
     /** Returns true if a result with this doubt states a figure of its own run, even without a value. */
     boolean hasFigure() {

@@ -2,6 +2,8 @@ package dsqlsim.run.conclude;
 
 import dsqlsim.metric.Measures;
 import dsqlsim.report.Caveat;
+import dsqlsim.report.Caveat.CaveatEffect;
+import dsqlsim.report.ExpectationDoubt;
 import dsqlsim.report.FaultCaveats;
 import dsqlsim.report.FaultResult;
 import dsqlsim.report.Limit;
@@ -52,7 +54,8 @@ final class DoubtedLimits {
     }
 
     LimitEvidence addTo(LimitEvidence evidence) {
-        return evidence.with(first(evidence).map(each -> Caveat.noPass(each.clause())).stream()
+        ExpectationDoubt kind = evidence.doubt() == null ? ExpectationDoubt.RUN_DOUBT : null;
+        return evidence.with(first(evidence).map(each -> new Caveat(CaveatEffect.NO_PASS, each.clause(), kind)).stream()
                 .toList());
     }
 
