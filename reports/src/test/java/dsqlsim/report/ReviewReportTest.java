@@ -659,6 +659,24 @@ class ReviewReportTest {
         assertThat(barEnd).isLessThanOrEqualTo(number(page, "<path class=\"objective\"[^>]* d=\"M(\\d+)"));
     }
 
+    @Test
+    void aRowNamesTheRareMissAndTheOpenOutageOfOtherTargets() {
+        Candidate rare = new Candidate("rare", Verdict.MET, 50);
+        rare.target = "eu-west-1b lost";
+        rare.extremes = new RunExtremes(299.0, 0.0, 56, 1, Extent.of(299, true), null);
+        Candidate open = new Candidate("open", Verdict.MISSED, 50);
+        open.target = "eu-west-1c lost";
+        open.extremes = new RunExtremes(40.0, 0.0, 2, 2, Extent.of(40, false), null);
+        today.cases = Stream.of(today, rare, open)
+                .map(each -> each.result().cells().getFirst())
+                .toList();
+
+        assertSays(
+                review(today, cheap),
+                "eu-west-1b lost: 55 s, no loss, rare miss: 4 min 59 s",
+                "eu-west-1c lost: at least 40 s");
+    }
+
     private static double number(String page, String pattern) {
         return Double.parseDouble(page.replaceFirst("(?s).*?" + pattern + ".*", "$1"));
     }

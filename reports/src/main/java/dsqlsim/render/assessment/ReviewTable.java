@@ -159,7 +159,7 @@ final class ReviewTable {
             DrillSections.figures(column.result(), cell).ifPresent(further::add);
         }
         if (row.place() == null) {
-            further.addAll(worseTargets(column.cases(row.failure()), effect));
+            further.addAll(worseTargets(column.cases(row.failure()), cell));
         }
         if (cell.verdict() == null && hasObjective) {
             further.add("not judged");
@@ -180,18 +180,22 @@ final class ReviewTable {
                 further);
     }
 
-    /** The target that decides a verdict need not have the longest downtime, or the most data at risk. */
-    private static List<String> worseTargets(List<MatrixCell> cases, FailureEffect shown) {
+    /** The target that decides a verdict need not have the longest downtime, the most data at risk, or the rare miss. */
+    private static List<String> worseTargets(List<MatrixCell> cases, MatrixCell shown) {
         List<String> lines = new ArrayList<>();
-        Double loss = AssessmentWords.mostAtRisk(shown);
+        Extent downtime = AssessmentWords.worst(AssessmentWords.shown(shown));
+        Double loss = AssessmentWords.mostAtRisk(AssessmentWords.shown(shown));
         for (MatrixCell each : cases) {
             FailureEffect other = AssessmentWords.shown(each);
-            if (other != null) {
+            if (other != null && !each.target().equals(shown.target())) {
                 Double its = AssessmentWords.mostAtRisk(other);
-                if (Extent.ORDER.compare(AssessmentWords.worst(other), AssessmentWords.worst(shown)) > 0
+                boolean rare = AssessmentWords.hasRareMiss(each);
+                if (rare
+                        || !downtime.max(AssessmentWords.worst(other)).equals(downtime)
                         || (loss != null && (its == null || its > loss))) {
                     lines.add(each.target() + ": " + AssessmentWords.downtimePhrase(other) + ", "
-                            + AssessmentWords.atRisk(other, true).orElse("no loss"));
+                            + AssessmentWords.atRisk(other, true).orElse("no loss")
+                            + (rare ? ", " + AssessmentWords.rareMiss(each) : ""));
                 }
             }
         }
