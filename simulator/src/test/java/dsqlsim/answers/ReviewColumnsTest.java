@@ -135,7 +135,9 @@ class ReviewColumnsTest implements AnswerProperty {
                             .findFirst())
                     .as("%s: %s", title, shown)
                     .isEqualTo(statuses.stream().filter(own.get()::startsWith).findFirst());
-            assertThat(String.join(" ", shown)).as(title).contains(own.get().replaceFirst("^(FAIL|UNKNOWN|PASS) ", ""));
+            // The longest downtime of a row is a lower bound if that of any target is.
+            String downtime = own.get().replaceFirst("^(FAIL|UNKNOWN|PASS) ", "");
+            assertThat(String.join(" ", shown)).as(title).contains(downtime.split("(?<=^at least )", -1));
         });
     }
 
