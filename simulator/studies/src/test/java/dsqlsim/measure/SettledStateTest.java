@@ -15,6 +15,7 @@ import dsqlsim.report.Verdict;
 import dsqlsim.report.WorkloadPeriod;
 import dsqlsim.testing.Campaign;
 import dsqlsim.testing.OneSeed;
+import dsqlsim.testing.Rate;
 import dsqlsim.testing.SearchArea;
 import dsqlsim.testing.Searched;
 import java.util.List;
@@ -67,19 +68,19 @@ class SettledStateTest {
                 StateChange change = each.workloads().get(0);
                 assertThat(change.after().commitP50())
                         .isGreaterThan(2 * change.before().commitP50());
-                assertTheory(change.before(), rate, rows);
-                assertTheory(change.after(), rate, rows);
+                assertTheory(change.before(), change.commitMean().before(), rate, rows);
+                assertTheory(change.after(), change.commitMean().after(), rate, rows);
             }
         }
     }
 
-    /** Each winner occupies two rows for about one commit, and an attempt needs two free rows. Thus p = x (1 - p). */
-    private static void assertTheory(StateFigures found, int rate, int rows) {
-        double x = 2 * 2 * rate * found.commitP50() / rows;
+    /** Each winner occupies two rows for about one mean commit, and an attempt needs two free rows. Thus p = x (1 - p). */
+    private static void assertTheory(StateFigures found, double commitSeconds, int rate, int rows) {
+        double x = 2 * 2 * rate * commitSeconds / rows;
         double expected = x / (1 + x);
         double noise = Math.sqrt(expected / found.attempts());
         assertThat(found.abortRate()).isCloseTo(expected, within(0.1 * expected + 3 * noise));
-        assertThat(found.connections() / (rate * found.commitP50())).isBetween(0.85, 1.25);
+        assertThat(found.connections() / (rate * commitSeconds)).isBetween(0.85, 1.25);
     }
 
     @Test
@@ -159,14 +160,27 @@ class SettledStateTest {
         for (int number : Campaign.seeds(2)) {
             long seed = 1L + number;
             int pool = 1 + (int) (seed % 4);
-            for (int rate : List.of(9, 14)) {
-                String load = "arrivals: " + rate * pool + "/s, connections: {pool: " + pool + "}";
-                String text = regionLossText(45, load, "at: 5s").replace("served: 70%", "served: 70%, within: 20s");
-                assertThat(stateOfSeed(seed, text).status().isSteady())
-                        .as("seed %d, %s", seed, load)
-                        .isEqualTo(rate < 13.5);
-            }
+            assertThat(settles(seed, pool, 9))
+                    .as("seed %d below the capacity", seed)
+                    .isTrue();
+            assertThat(settles(seed, pool, 17))
+                    .as("seed %d above the capacity", seed)
+                    .isFalse();
+            // In a fifth of the runs with one connection, the random arrivals stay below the capacity.
+            Rate.atMost(0.2, "pools that settle at 4 % above their capacity", settles(seed, pool, 14) ? 1 : 0, 1);
         }
+    }
+
+    private static boolean settles(long seed, int pool, int rateOfEach) {
+        String load = "arrivals: " + rateOfEach * pool + "/s, connections: {pool: " + pool + "}";
+        String text = regionLossText(45, load, "at: 5s").replace("served: 70%", "served: 70%, within: 20s");
+        return stateOfSeed(seed, text).status().isSteady();
+    }
+
+    @Test
+    @Tag("long")
+    void aPoolJustAboveItsCapacityDoesNotSettle() {
+        assertThat(List.of(settles(1, 2, 14), settles(2, 3, 14))).containsOnly(false);
     }
 
     @Test
