@@ -49,7 +49,7 @@ chmod -R a-w "$release" # a run writes nothing there
 
 run "$release/dsqlsim" run adjudicator-leader-crash --html report.html > "$place/out" 2> "$place/said"
 # On a busy machine, the run reports its progress on standard error.
-if grep -vE '^adjudicator-leader-crash: [0-9.]+ %, .* left$' "$place/said" > "$place/errors"; then
+if grep -vE '^(adjudicator-leader-crash: [0-9.]+ %, .* left$|Unconfirmed, before further seeds |confirming: [0-9]+ of )' "$place/said" > "$place/errors"; then
     fail "unexpected output on standard error: $(cat "$place/errors")"
 fi
 [ -s "$place/data/report.html" ] || fail "report.html was not written"
