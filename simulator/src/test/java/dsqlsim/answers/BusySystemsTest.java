@@ -20,19 +20,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A stop of known length bounds the RTO under loads that take seconds per request. A {@link UserSystem} is too lightly loaded for that. */
 @Tag("slow")
 class BusySystemsTest {
-    @Test
-    void aRareTypeWhoseFirstRequestsPrecededTheQueueIsNotLate() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"1943879352, 96, 102", "143953566, 94, 85"})
+    void aRareTypeWhoseFirstRequestsPrecededTheQueueIsNotLate(long seed, int clients, int weight) throws Exception {
         assertThat(rto("""
                 dsqlsim: 1
                 duration: 90s
-                seed: 1943879352
+                seed: %d
                 topology: {architecture: self-managed, regions: [eu-west-1]}
                 workload:
-                  - clients: {count: 96}
+                  - clients: {count: %d}
                     connections: {pool: 3}
-                    transactions: [{name: order, weight: 102, reads: 1, writes: 1, work: 200ms}, {name: refund, writes: 2}]
+                    transactions: [{name: order, weight: %d, reads: 1, writes: 1, work: 200ms}, {name: refund, writes: 2}]
                 faults: [{at: 30s, slow: {role: database, factor: x2}}]
-                """)).isZero();
+                """.formatted(seed, clients, weight))).isZero();
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The requests of a series between warm-up and the first fault: their rate, their usual latency and their success. */
 final class Baseline {
@@ -31,6 +32,10 @@ final class Baseline {
 
     /** True if most requests took longer than their own work explains. */
     private boolean queued;
+
+    /** For one transaction type, the baseline of its workload's reads or writes. It is closed first. */
+    @Nullable
+    Baseline workload;
 
     void started(long start) {
         if (started++ == 0) {
@@ -87,6 +92,10 @@ final class Baseline {
         }
         // The few requests of a rare kind may have come before a queue formed.
         long own = kinds[kind].quantile(50);
+        if (workload != null && known()) {
+            // The queue of the workload explains a latency only if the type has met it.
+            return Math.max(own, Math.min(workload.medianNanos(kind), kinds[kind].quantile(100)));
+        }
         return kinds[kind].total() < (queued ? ENOUGH_OF_KIND : FEWEST) && median - own > RULES.windowNanos()
                 ? median
                 : own;

@@ -73,6 +73,11 @@ final class RecoverySeries {
         other.sibling = this;
     }
 
+    /** Links the series of a transaction type to that of its whole workload, which knows more about their common queue. */
+    void isPartOf(RecoverySeries workload) {
+        before.workload = workload.before;
+    }
+
     /** True if it can be judged. Transactions always can; other requests need a baseline. */
     boolean known() {
         return !measurements.isEmpty() && log.next() > 0;

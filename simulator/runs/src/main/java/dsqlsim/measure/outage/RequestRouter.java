@@ -132,14 +132,17 @@ public final class RequestRouter {
         RecoverySeries[][] none = {{}, {}};
         boolean alone = onlyWorkload(load.region()) == workload;
         RecoverySeries[][] whole = alone ? none : withSubset(none, workload, null);
+        IntFunction<RecoverySeries> mix = each -> alone ? origins[SERIES * load.region() + each] : whole[each][0];
         if (load.clients() > 0) {
-            IntFunction<RecoverySeries> mix = each -> alone ? origins[SERIES * load.region() + each] : whole[each][0];
             mix.apply(READ).shareClientsWith(mix.apply(WRITE));
         }
         for (int kind = 0; kind < load.kinds(); kind++) {
             List<String> types = load.transactions();
-            subsets[firstKind[workload] + kind] =
-                    types.isEmpty() ? whole : withSubset(whole, workload, types.get(kind));
+            RecoverySeries[][] own = types.isEmpty() ? whole : withSubset(whole, workload, types.get(kind));
+            subsets[firstKind[workload] + kind] = own;
+            for (int each = READ; each <= WRITE && !types.isEmpty(); each++) {
+                own[each][own[each].length - 1].isPartOf(mix.apply(each));
+            }
         }
     }
 
