@@ -11,7 +11,7 @@ workload:
     timeout: 10s
     transactions: {reads: 2, writes: 2, work: 20ms}
     application: {standby: eu-west-2, switch: accelerator}
-settings: {application.zonal-shift: 30s, application.keep-alive: 30s}
+settings: {application.zonal-shift: 30s, application.keep-alive: 30s, application.start-time: 30s}
 objectives:
   infrastructure: {rto: 2m, rpo: 0s}
   zone: {rto: 2m, rpo: 0s, within: 3s}

@@ -11,7 +11,7 @@ workload:
     transactions: {reads: 3, writes: 1, work: 10ms}
     keys: {space: 5000000}
     application: {standby: us-east-2, switch: accelerator}
-settings: {application.zonal-shift: 30s, application.keep-alive: 30s}
+settings: {application.zonal-shift: 30s, application.keep-alive: 30s, application.start-time: 30s}
 objectives:
   infrastructure: {rto: 2m, rpo: 0s}
   zone: {rto: 2m, rpo: 0s, within: 3s}
