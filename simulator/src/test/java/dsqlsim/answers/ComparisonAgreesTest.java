@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dsqlsim.cli.CommandAnswer;
 import dsqlsim.diagnosis.BilledInstances;
 import dsqlsim.files.JsonFormat;
+import dsqlsim.render.narrative.DatabaseName;
 import dsqlsim.render.page.ReportPage;
 import dsqlsim.render.study.ComparisonReport;
 import dsqlsim.render.text.MarkdownReport;
@@ -115,7 +116,7 @@ class ComparisonAgreesTest {
             comparison.hardest().stream()
                     .flatMap(each -> BilledInstances.of(each.cost().items()).stream())
                     .forEach(size -> assertThat(document).containsIgnoringWhitespaces(size));
-            String unlabelled = document.replaceFirst("(?s)ifferences from \\S+ in run.*", "");
+            String unlabelled = document.replaceFirst("(?s)ifferences from [^\\n<]+ in run.*", "");
             assertThat(COST.matcher(unlabelled).results().map(MatchResult::group))
                     .hasSameElementsAs(costs);
         }
@@ -127,7 +128,7 @@ class ComparisonAgreesTest {
             checkRows(comparison, i);
             checkGuarantees(comparison, design);
             if (design.verdict() != null && design.verdict() != Verdict.MET) {
-                assertThat(terminal).containsPattern("\nCauses(.+\n)*.*" + design.architecture() + "[,:]");
+                assertThat(terminal).containsPattern("\nCauses(.+\n)*.*" + DatabaseName.of(design) + "[,:]");
             }
         }
         return comparison;
