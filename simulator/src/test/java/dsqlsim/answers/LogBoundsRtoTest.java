@@ -109,7 +109,9 @@ class LogBoundsRtoTest implements AnswerProperty {
             double from = next;
             double to = previous;
             for (LoggedRequest each : next - previous > 2 * MARGIN ? requests : List.<LoggedRequest>of()) {
-                if (each.start() < next && each.end() > previous && !each.isPrompt() && !each.conflict()) {
+                // A request that later succeeds shows no stop if it began just before the next success.
+                boolean waited = each.start() < next - (each.succeeded() ? 1 : 0);
+                if (waited && each.end() > previous && !each.isPrompt() && !each.conflict()) {
                     from = Math.min(from, Math.max(previous, each.start()));
                     to = Math.max(to, Math.min(next, each.end()));
                 }
